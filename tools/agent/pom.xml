@@ -12,7 +12,11 @@
 
   <artifactId>stowage-agent</artifactId>
   <name>Stowage agent</name>
-  <description>The agent of a storage node.</description>
+  <description>The agent of a storage node, and its measurement of a directory for storage daemons.</description>
+
+  <properties>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -23,17 +27,35 @@
       <groupId>io.stowage</groupId>
       <artifactId>stowage-native</artifactId>
     </dependency>
+    <!-- Only the agent itself needs the rest, and ChunkDirectory does not. -->
     <dependency>
       <groupId>com.typesafe</groupId>
       <artifactId>config</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <sourceFileIncludes>
+            <include>**/ChunkDirectory.java</include>
+          </sourceFileIncludes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -344,6 +344,10 @@ public enum Key {
             emptyList(),
             "One directory per chunk of the PERFORMANCE tier. With these, name the others in chunk-directories."),
     AGENT_FIRST_PORT("agent.first-port", count(10_201), "Port of the first chunk; the others use consecutive ports."),
+    AGENT_WRITE_PROBE(
+            "agent.write-probe",
+            bool(true),
+            "Whether the agent writes and flushes 4 KiB in each chunk directory every 5 s, to prove that the disk is writable."),
     AGENT_KEEP_ALIVE_INTERVAL(
             "agent.keep-alive-interval",
             millis(2_000),

@@ -17,7 +17,8 @@ public record AgentSettings(
         boolean isChunkCountExplicit,
         List<Path> chunkDirectories,
         List<Path> performanceDirectories,
-        boolean areDirectoriesExplicit) {
+        boolean areDirectoriesExplicit,
+        boolean probesWrites) {
     private static final int CHUNKS_MAX = 256;
 
     /** The node's identity and location. An empty name or address is detected on the machine. */

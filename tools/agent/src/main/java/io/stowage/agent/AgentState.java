@@ -26,12 +26,15 @@ import tools.jackson.core.json.JsonFactory;
  * @param incarnation a number that increases with each start of the agent; 0 before the first.
  * @param formerPorts the ports of former chunks. They are never reused, so that no new chunk is mistaken for an old
  *     one.
+ * @param nodeName the name of the node that this state belongs to; empty if unknown.
  */
-record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<Integer> formerPorts) {
+record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<Integer> formerPorts, String nodeName) {
+    static final AgentState EMPTY = new AgentState("", List.of(), 0);
+
     private static final String FILE = "agent.json";
 
     AgentState(final String dataIp, final List<ChunkSite> sites, final long incarnation) {
-        this(dataIp, sites, incarnation, List.of());
+        this(dataIp, sites, incarnation, List.of(), "");
     }
 
     /** Returns a copy with the given chunks. The ports of dropped chunks are added to {@code formerPorts}. */
@@ -44,7 +47,12 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
                 Stream.concat(formerPorts.stream(), sites.stream().map(ChunkSite::port))
                         .distinct()
                         .filter(port -> !ports.contains(port))
-                        .toList());
+                        .toList(),
+                nodeName);
+    }
+
+    AgentState withNodeName(final String name) {
+        return new AgentState(dataIp, sites, incarnation, formerPorts, name);
     }
 
     /** Returns a new set of the current and former chunk ports, which a new chunk must not use. */
@@ -58,7 +66,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
     static AgentState load(final Path directory) {
         final Path file = directory.resolve(FILE);
         if (!Files.exists(file)) {
-            return new AgentState("", List.of(), 0);
+            return EMPTY;
         }
         try {
             final Config json = ConfigFactory.parseString(TextReader.read(file));
@@ -77,7 +85,8 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
                     json.getString("dataIp"),
                     List.copyOf(sites),
                     json.hasPath("incarnation") ? json.getLong("incarnation") : 0,
-                    json.hasPath("formerPorts") ? List.copyOf(json.getIntList("formerPorts")) : List.of());
+                    json.hasPath("formerPorts") ? List.copyOf(json.getIntList("formerPorts")) : List.of(),
+                    json.hasPath("nodeName") ? json.getString("nodeName") : "");
         } catch (final ConfigException | IOException malformed) {
             throw new AgentException(
                     file + " cannot be read (" + malformed.getMessage()
@@ -113,7 +122,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
             }
             json.writeEndArray().writeNumberProperty("incarnation", incarnation).writeArrayPropertyStart("formerPorts");
             formerPorts.forEach(json::writeNumber);
-            json.writeEndArray().writeEndObject();
+            json.writeEndArray().writeStringProperty("nodeName", nodeName).writeEndObject();
         }
         return text.toString();
     }

@@ -9,18 +9,15 @@ import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
-import io.stowage.probe.FileSystemReport;
-import io.stowage.probe.Reading;
-import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages one chunk of this node: maintains its session, and measures its directory before each keepalive. Confined to
+ * Manages one chunk of this node: maintains its session, and reports what its {@link ChunkDirectory} finds. Never blocks. Confined to
  * the agent's thread.
  */
 public final class ChunkAgent implements AutoCloseable {
@@ -40,119 +37,147 @@ public final class ChunkAgent implements AutoCloseable {
     /** The delay before reconnecting after a refusal that an operator must fix. */
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The interval between checks of a directory whose disk is absent. */
-    private static final long DISK_CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    /** A fenced chunk is taken back only if it was in service this recently, so that its data cannot be outdated. */
+    private static final long IN_SERVICE_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** A disk that is unresponsive for this long is treated as gone, because its data is unusable. */
-    private static final long DISK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    /**
+     * An original takes its chunk back with an incarnation that is exactly this much higher than the clone's, which tells
+     * the clone to give up. No other step of a client is as large.
+     */
+    private static final long TAKE_BACK_STEP = 40_009;
 
-    /** The delay before retrying a failed write of the identity file. */
-    private static final long IDENTITY_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
+    /** A client with an identity adds these bits of its port to its incarnation. */
+    private static final int PORT_MASK = 0xFF;
 
     private final NodePlan plan;
     private final List<Supplier<SessionContext>> channels;
     private final ChunkDisks disks;
-    private final DiskMeters diskMeters;
+    private final NodeAgent node;
+    private final ChunkDirectory directory;
+    private final BackgroundCall<String> identityWrite = new BackgroundCall<>(Throwable::toString);
+
+    /** Decides, from files, whether a chunk that the server has stopped may connect again at once. */
+    private final BackgroundCall<Boolean> mayResume = new BackgroundCall<>(_ -> false);
+
     /** The chunk's client; null while its disk is absent. */
     private @Nullable ChunkClient client;
 
     /**
-     * Reports to the server that the disk is gone. Its session is not bound to the chunk, because the disk may be in
+     * Reports to the server why the chunk has no client. Its session is not bound to the chunk, because the disk may be in
      * use in another node.
      */
-    private @Nullable ChunkClient diskLossClient;
+    private @Nullable ChunkClient reporter;
 
-    private String goneText = "";
-
+    private boolean isReportingLoss;
     private @Nullable ChunkIdentity identity;
+    private @Nullable ChunkIdentity identityInWriting;
+    private String identityError = "";
     private int channelIndex;
     private long channelDeadlineNs;
-    private final Function<ChunkSite, Reading<SiteMeter.Measured>> meter;
-    private final Consumer<ChunkSite> onChange;
-    private final Consumer<ChunkMeasurement> link;
-    private final DiskActivity activity = new DiskActivity();
     private @Nullable PathWatch paths;
-    private ChunkSite site;
-    private @Nullable FileSystemReport fileSystem;
     private Health health = Health.INITIALIZING;
-    private String problem = "";
+    private Fault fault = Fault.NONE;
+    private String refusal = "";
+    private ResultCode stoppedBy = ResultCode.OK;
+    private long incarnation;
     private long ackCount;
+    private long firstAckNs;
+    private long lastAckNs;
     private boolean isRetryable;
     private long retryNs;
-    private ChunkDisks.Presence presence = ChunkDisks.Presence.PRESENT;
-    private long nextCheckNs;
-    private long answeredNs;
-    private long nextIdentityWriteNs;
     private int emptyChecks;
+    private boolean hasSeenDisk;
     private boolean mayChangeCluster;
     private boolean isRemoved;
+    private boolean isFenced;
+    private boolean wasTakenBack;
     private boolean isSessionLost;
 
     ChunkAgent(
             final ChunkSite site,
             final NodePlan plan,
             final List<Supplier<SessionContext>> channels,
-            final Function<ChunkSite, Reading<SiteMeter.Measured>> meter,
-            final Consumer<ChunkSite> onChange,
-            final ChunkDisks disks,
-            final DiskMeters diskMeters,
-            final Consumer<ChunkMeasurement> link) {
-        this.site = site;
-        this.meter = meter;
-        this.onChange = onChange;
-        this.disks = disks;
-        this.diskMeters = diskMeters;
-        this.link = link;
+            final NodeAgent node) {
         this.plan = plan;
         this.channels = channels;
-        nextCheckNs = System.nanoTime();
-        answeredNs = nextCheckNs;
-        nextIdentityWriteNs = nextCheckNs;
+        this.node = node;
+        incarnation = plan.state().incarnation();
+        disks = new ChunkDisks(ChunkDisks.FSTAB, plan.state().dataIp());
+        directory = new ChunkDirectory(site, disks)
+                .intervalNs(plan.keepAliveIntervalNs())
+                .writeProbe(plan.settings().probesWrites())
+                .probe(this::addNetwork)
+                .log(LOGGER::info);
     }
 
     private ChunkClient.Context context() {
         channelDeadlineNs = System.nanoTime() + CHANNEL_TIMEOUT_NS;
         return new ChunkClient.Context()
-                .session(channels.get(channelIndex).get())
+                .session(channels.get(channelIndex).get().incarnation(incarnation))
                 .settings(ChunkSettings.DEFAULTS.withKeepAliveIntervalNs(plan.keepAliveIntervalNs()))
-                .registration(plan.registration(site));
+                .registration(plan.registration(site()));
     }
 
-    private ChunkClient connect() {
-        final ChunkClient.Context context = context().probe(this::measure).listener(new Listener());
+    private void connect() {
+        CloseHelper.close(reporter);
+        reporter = null;
+        identity = directory.lastCheck().identity();
+        final ChunkClient.Context context = context().listener(new Listener());
         if (identity != null && !mayChangeCluster) {
             context.identity(identity);
         }
-        return ChunkClient.asyncConnect(context);
+        client = ChunkClient.asyncConnect(context);
     }
 
-    int poll() {
+    /** Runs one step. A chunk without an ID connects only if {@code mayRegister}. */
+    int poll(final boolean mayRegister) {
+        final int work = pollDirectory();
         final ChunkClient open = client;
-        if (open == null) {
-            return connectIfDiskPresent() + reportDiskLoss();
+        if (open != null) {
+            return work + poll(open);
         }
-        if (isGone()) {
-            open.close();
-            client = null;
-            ackCount = 0;
-            if (fileSystem != null) {
-                diskMeters.forget(fileSystem);
-            }
+        if (directory.isPresent() && !isFenced && (!site().isNew() || (mayRegister && node.mayCreate(site())))) {
+            connect();
             return 1;
         }
-        if (isRemoved && System.nanoTime() - nextCheckNs >= 0) {
-            // A removed chunk sends no keepalives, so check here whether a new disk has replaced it.
-            checkDisk();
+        return work + report();
+    }
+
+    private int poll(final ChunkClient open) {
+        final Boolean resumes = mayResume.take();
+        if (resumes != null) {
+            isFenced = stoppedBy == ResultCode.FENCED && !resumes;
+            mayChangeCluster = stoppedBy == ResultCode.WRONG_CLUSTER && resumes;
+            if (resumes) {
+                return disconnect(open);
+            }
+            refuse(
+                    isFenced
+                            ? "another agent has started with the same data directory"
+                            : "refused, WRONG_CLUSTER: " + site().directory() + " has data of cluster "
+                                    + Objects.requireNonNull(identity).clusterId()
+                                    + ", but this server belongs to another; connect to that cluster, or empty the directory; trying again");
         }
-        if (isStopped() && isRetryable && System.nanoTime() - retryNs > 0) {
-            return reconnect(open);
+        if (isGone() || isFenced) {
+            ackCount = 0;
+            return disconnect(open);
         }
-        if (channels.size() > 1 && !isAcknowledged() && !isStopped() && System.nanoTime() - channelDeadlineNs > 0) {
+        if (isStopped() && isRetryable && !mayResume.isPending() && System.nanoTime() - retryNs > 0) {
+            return disconnect(open);
+        }
+        if (channels.size() > 1
+                && !isAcknowledged()
+                && !isStopped()
+                && open.state() != ChunkState.ALIVE
+                && System.nanoTime() - channelDeadlineNs > 0) {
             channelIndex = (channelIndex + 1) % channels.size();
-            return reconnect(open);
+            return disconnect(open);
         }
         if (paths != null && isAcknowledged() && paths.isPeerRefreshDue()) {
             open.findPeers();
+        }
+        if (isAcknowledged() || fault.exists()) {
+            open.diskFault(fault.kind(), fault.text());
         }
         final int work = open.poll();
         if (isStopped()) {
@@ -163,92 +188,92 @@ public final class ChunkAgent implements AutoCloseable {
         return work;
     }
 
-    private int reconnect(final ChunkClient open) {
+    private int disconnect(final ChunkClient open) {
         open.close();
         client = null;
-        nextCheckNs = System.nanoTime();
         return 1;
     }
 
-    /**
-     * Reports a missing or replaced disk to the server. An unresponsive disk is not reported, because it may only be
-     * slow; its keepalives stop, and the normal timeout applies.
-     */
-    private int reportDiskLoss() {
-        if (presence != ChunkDisks.Presence.MISSING && presence != ChunkDisks.Presence.EMPTY) {
-            CloseHelper.close(diskLossClient);
-            diskLossClient = null;
+    private int pollDirectory() {
+        final long nowNs = System.nanoTime();
+        final ChunkSite before = site();
+        final ChunkClient open = client;
+        final boolean isAlive = open != null && open.state() == ChunkState.ALIVE;
+        onIdentityWritten(identityWrite.take());
+        if (open != null && isAlive) {
+            writeIdentity(open, nowNs);
+        }
+        // The identity file precedes the first keepalive, unless the disk is slow to write it.
+        final boolean isIdentified =
+                isAlive && (!identityWrite.isPending() || identityWrite.ageNs(nowNs) > DiskWatchdog.FIRST_DEADLINE_NS);
+        final int checks = directory.measure(isAcknowledged() || isIdentified ? open : null);
+        final DirectoryCheck check = directory.lastCheck();
+        emptyChecks = check.presence() == ChunkDisks.Presence.EMPTY ? emptyChecks + checks : 0;
+        if (!hasSeenDisk && check.identity() != null) {
+            hasSeenDisk = true;
+            if (directory.isMissing()) {
+                // The disk was mounted, or responded, only after the chunks were planned.
+                node.planAgain();
+            }
+        }
+        if (!site().equals(before)) {
+            node.onChange(site());
+        }
+        updateFault();
+        return checks;
+    }
+
+    private void updateFault() {
+        final Fault before = fault;
+        if (isFenced) {
+            fault = new Fault(
+                    DiskFault.DUPLICATE,
+                    "refused on " + plan.nodeName() + ": another agent took over this chunk at the same address");
+        } else if ((directory.isMissing() || site().isNew()) && node.mayBeClone()) {
+            fault = node.cloneFault();
+        } else {
+            fault = isRemoved ? Fault.NONE : directory.fault().or(node.stateFault());
+        }
+        if (fault.exists() && !fault.equals(before)) {
+            LOGGER.warn("chunk {} on port {}: {}", chunk(), site().port(), problem());
+        } else if (before.exists() && !fault.exists() && !isRemoved) {
+            LOGGER.info("chunk {} on port {}: {} has no fault any more", chunk(), site().port(), site().directory());
+        }
+    }
+
+    /** Returns whether the chunk must be declared lost. An unresponsive disk may only be slow, so the normal timeout applies to it. */
+    private boolean isLost() {
+        return directory.isMissing() && !site().isNew() && fault.kind() != DiskFault.DUPLICATE;
+    }
+
+    /** Reports why the chunk is not in service. */
+    private int report() {
+        ChunkClient open = reporter;
+        if (open == null && !fault.exists() && !isLost()) {
             return 0;
         }
-        ChunkClient open = diskLossClient;
-        if (open == null || (!open.isDiskGoneTold() && System.nanoTime() - channelDeadlineNs > 0)) {
-            channelIndex = open == null ? channelIndex : (channelIndex + 1) % channels.size();
+        final boolean isUnanswered = open != null
+                && (open.state() == ChunkState.DISCONNECTED || open.state() == ChunkState.STOPPED)
+                && System.nanoTime() - channelDeadlineNs > 0;
+        if (open == null || isUnanswered || isReportingLoss != isLost()) {
+            channelIndex = isUnanswered ? (channelIndex + 1) % channels.size() : channelIndex;
             CloseHelper.close(open);
             open = ChunkClient.asyncConnect(context());
-            diskLossClient = open;
+            open.suspend(true);
+            reporter = open;
+            isReportingLoss = isLost();
         }
-        open.diskGone(goneText);
+        if (isReportingLoss) {
+            open.diskGone(directory.problem());
+        } else {
+            open.diskFault(fault.kind(), fault.text());
+        }
         return open.poll();
     }
 
-    /**
-     * Checks for the chunk's disk if a check is due, and starts connecting to the server if the disk is present.
-     * Returns 1 if it started, otherwise 0.
-     */
-    private int connectIfDiskPresent() {
-        if (System.nanoTime() - nextCheckNs < 0) {
-            return 0;
-        }
-        final boolean wasGone = isGone();
-        checkDisk();
-        if (presence != ChunkDisks.Presence.PRESENT) {
-            return 0;
-        }
-        if (wasGone) {
-            LOGGER.info("chunk {} on port {}: its disk is back at {}", chunk(), site.port(), site.directory());
-        }
-        client = connect();
-        return 1;
-    }
-
-    /**
-     * Checks and records which disk is at the chunk's directory. Logs a problem if the chunk's own disk is absent or
-     * unresponsive, unless the chunk was removed.
-     */
-    private void checkDisk() {
-        final long nowNs = System.nanoTime();
-        nextCheckNs = nowNs + DISK_CHECK_INTERVAL_NS;
-        final ChunkDisks.CheckResult check = disks.check(site);
-        if (check.presence() != ChunkDisks.Presence.UNKNOWN) {
-            answeredNs = nowNs;
-            identity = check.identity();
-        }
-        emptyChecks = check.presence() == ChunkDisks.Presence.EMPTY ? emptyChecks + 1 : 0;
-        presence = check.presence();
-        goneText = check.text();
-        if (isRemoved) {
-            return;
-        }
-        switch (presence) {
-            case PRESENT -> {}
-            case EMPTY -> problem("its disk is gone: " + check.text());
-            case MISSING ->
-                problem("its disk is gone: " + check.text()
-                        + "; bring it back, or mount an empty disk there to create a new chunk");
-            case UNKNOWN -> problem("its disk is unresponsive: " + check.text());
-        }
-    }
-
-    /**
-     * Returns whether the chunk's disk is missing, replaced or unresponsive, so that no keepalives are sent. While the
-     * chunk has a client, an unresponsive disk counts only after {@code DISK_TIMEOUT_NS}.
-     */
-    boolean isGone() {
-        return switch (presence) {
-            case PRESENT -> false;
-            case EMPTY, MISSING -> true;
-            case UNKNOWN -> client == null || System.nanoTime() - answeredNs > DISK_TIMEOUT_NS;
-        };
+    /** Returns whether a fault keeps the chunk from sending keepalives. */
+    public boolean isGone() {
+        return directory.isMissing() || directory.isUnreadable() || (client == null && fault.blocksWrites());
     }
 
     /**
@@ -256,7 +281,17 @@ public final class ChunkAgent implements AutoCloseable {
      * the server has been notified.
      */
     boolean isReplaced() {
-        return diskLossClient != null && diskLossClient.isDiskGoneTold() && emptyChecks > 1;
+        return reporter != null && reporter.isDiskGoneTold() && emptyChecks > 1;
+    }
+
+    /** Returns whether an agent that was running before this one has taken the chunk back. */
+    boolean wasTakenBack() {
+        return wasTakenBack;
+    }
+
+    /** Returns whether the chunk has been in service for so long that a running original would have taken it back. */
+    boolean isUncontested() {
+        return isAcknowledged() && lastAckNs - firstAckNs > IN_SERVICE_NS;
     }
 
     /**
@@ -267,13 +302,13 @@ public final class ChunkAgent implements AutoCloseable {
     }
 
     public ChunkSite site() {
-        return site;
+        return directory.site();
     }
 
     /** Returns the chunk's ID, or 0 before it is registered. */
     public int chunk() {
         final int registered = client == null ? 0 : client.chunk();
-        return registered == 0 ? site.chunk() : registered;
+        return registered == 0 ? site().chunk() : registered;
     }
 
     public Health health() {
@@ -281,7 +316,7 @@ public final class ChunkAgent implements AutoCloseable {
     }
 
     public boolean isStopped() {
-        return client != null && client.state() == ChunkState.STOPPED;
+        return isFenced || (client != null && client.state() == ChunkState.STOPPED);
     }
 
     /**
@@ -299,118 +334,99 @@ public final class ChunkAgent implements AutoCloseable {
 
     /** Returns a one-line description of the current problem, or an empty string if there is none. */
     public String problem() {
-        return problem;
+        if (!fault.exists()) {
+            return refusal;
+        }
+        return isLost()
+                ? "its disk is gone: " + fault.text()
+                        + "; bring it back, or mount an empty disk there to create a new chunk"
+                : fault.text();
     }
 
     /** Describes the chunk's file system, as in {@code ext4 on /dev/vda}; a dash if it is not known yet. */
     public String fileSystemName() {
-        final FileSystemReport found = fileSystem;
-        return found == null ? "-" : found.type() + " on " + found.device();
+        final DirectoryCheck.Disk disk = directory.lastCheck().disk();
+        return disk == null ? "-" : disk.mount().type() + " on " + disk.mount().device();
     }
 
     @Override
     public void close() {
-        CloseHelper.closeAll(client, diskLossClient);
+        CloseHelper.closeAll(client, reporter, directory);
     }
 
-    private void measure(final ChunkMeasurement measurement) {
+    private void addNetwork(final ChunkMeasurement measurement) {
         if (paths != null && chunk() != 0) {
             paths.addTo(measurement, chunk());
         }
-        checkDisk();
-        if (presence != ChunkDisks.Presence.PRESENT) {
-            reportAllFailed(measurement);
-            return;
-        }
-        writeIdentity();
-        switch (meter.apply(site)) {
-            case Reading.Measured<SiteMeter.Measured>(SiteMeter.Measured measured) -> {
-                fileSystem = measured.fileSystem();
-                if (measured.capacityBytes() != site.capacityBytes()) {
-                    site = site.withCapacity(measured.capacityBytes());
-                    onChange.accept(site);
-                }
-                measurement.tier(site.tier(), measured.capacityBytes(), 0, measured.thinUsedBytes(), 0);
-                activity.sample(
-                                DiskActivity.countersOf(measured.fileSystem().deviceNumber()),
-                                measured.sharers(),
-                                System.nanoTime())
-                        .ifPresent(load ->
-                                measurement.load(load.reads(), load.writes(), load.readBytes(), load.writtenBytes()));
-                diskMeters.addTo(measurement, site, measured);
-                link.accept(measurement);
-                problem("");
-            }
-            case Reading.Unavailable<SiteMeter.Measured>(String reason) -> {
-                reportAllFailed(measurement);
-                problem(reason);
-            }
-        }
+        node.addLinkSpeed(measurement);
     }
 
-    /**
-     * Reports the whole capacity as failed, so that the chunk gets no new segments while its existing ones still count.
-     */
-    private void reportAllFailed(final ChunkMeasurement measurement) {
-        measurement
-                .tier(site.tier(), site.capacityBytes(), site.capacityBytes(), 0, 0)
-                .warning(true);
-    }
-
-    /**
-     * Writes the chunk's identity file to its disk once the chunk has an ID, unless the file is up to date. A failure
-     * is logged, and retried a minute later.
-     */
-    private void writeIdentity() {
-        final ChunkClient open = client;
-        if (open == null || open.chunk() == 0 || System.nanoTime() - nextIdentityWriteNs < 0) {
-            return;
-        }
-        final boolean isMarked = identity != null
-                && identity.clusterId().equals(open.clusterId())
-                && identity.chunk() == open.chunk()
-                && identity.port() == site.port()
-                && identity.ip().equals(plan.state().dataIp())
-                && !site.mountPoint().isEmpty()
-                && site.chunk() == open.chunk();
-        if (isMarked) {
-            return;
-        }
-        final ChunkIdentity written =
+    /** Starts writing the chunk's identity file, unless it is up to date. A failure is retried later. */
+    private void writeIdentity(final ChunkClient open, final long nowNs) {
+        final ChunkSite site = site();
+        final ChunkIdentity wanted =
                 new ChunkIdentity(open.clusterId(), open.chunk(), plan.state().dataIp(), site.port());
-        try {
-            site = disks.writeIdentity(site, written);
-            identity = written;
+        if ((!wanted.equals(identity) || site.chunk() != wanted.chunk())
+                && identityWrite.isDue(nowNs, identityError.isEmpty() ? 0 : RETRY_NS)) {
+            identityInWriting = wanted;
+            identityWrite.start(nowNs, () -> {
+                disks.writeIdentity(site, wanted);
+                return "";
+            });
+        }
+    }
+
+    private void onIdentityWritten(final @Nullable String error) {
+        if (error == null) {
+            return;
+        }
+        if (error.isEmpty()) {
+            identity = Objects.requireNonNull(identityInWriting);
+            directory.identify(identity.chunk());
             mayChangeCluster = false;
-            onChange.accept(site);
-        } catch (final IOException unwritten) {
-            nextIdentityWriteNs = System.nanoTime() + IDENTITY_RETRY_NS;
+        } else if (!error.equals(identityError)) {
             LOGGER.warn(
                     "chunk {} on port {}: cannot write the identity file in {}, so another disk could be"
                             + " mistaken for this one ({}); check free space and permissions",
                     chunk(),
-                    site.port(),
-                    site.directory(),
-                    unwritten.toString());
+                    site().port(),
+                    site().directory(),
+                    error);
+        }
+        identityError = error;
+    }
+
+    /** Takes the chunk back from a process that started while this one was serving it, unless that is this agent's successor. */
+    private void onFenced(final long otherIncarnation, final long ownIncarnation) {
+        final long step = otherIncarnation - ownIncarnation;
+        wasTakenBack = step == TAKE_BACK_STEP || step == TAKE_BACK_STEP + (site().port() & PORT_MASK);
+        isFenced = wasTakenBack || !isAcknowledged() || System.nanoTime() - lastAckNs > IN_SERVICE_NS;
+        if (!isFenced) {
+            refuse("another agent has registered this chunk at the same address; is it a clone of this machine?");
+            incarnation = otherIncarnation + TAKE_BACK_STEP;
+            mayResume.start(System.nanoTime(), () -> !node.hasSuccessor());
         }
     }
 
-    private void problem(final String text) {
-        if (!text.isEmpty() && !text.equals(problem)) {
-            LOGGER.warn("chunk {} on port {}: {}", chunk(), site.port(), text);
+    private void refuse(final String text) {
+        if (!text.equals(refusal)) {
+            LOGGER.warn("chunk {} on port {}: {}", chunk(), site().port(), text);
         }
-        problem = text;
+        refusal = text;
     }
 
     private final class Listener implements ChunkListener {
         @Override
         public void onRegistered(final int chunk, final int node) {
             isRemoved = false;
-            LOGGER.info("chunk {} of node {}: port {}, {}", chunk, node, site.port(), site.directory());
+            LOGGER.info("chunk {} of node {}: port {}, {}", chunk, node, site().port(), site().directory());
         }
 
         @Override
         public void onAck(final long fence, final Health seen, final AdminState wanted, final Isolation isolatedAs) {
+            lastAckNs = System.nanoTime();
+            firstAckNs = isAcknowledged() ? firstAckNs : lastAckNs;
+            refusal = "";
             ackCount++;
             isSessionLost = false;
             if (seen != health) {
@@ -439,9 +455,9 @@ public final class ChunkAgent implements AutoCloseable {
             final String text = ResultText.of(result, reason, expected, found);
             if (reason == Reason.NODE_DIFFERS) {
                 // Not a problem: the chunk is registered anyway.
-                LOGGER.info("port {}: {}", site.port(), text);
+                LOGGER.info("port {}: {}", site().port(), text);
             } else {
-                problem(result + ": " + text);
+                refuse(result + ": " + text);
             }
         }
 
@@ -450,27 +466,26 @@ public final class ChunkAgent implements AutoCloseable {
             isRemoved = reason == Reason.CHUNK_REMOVED;
             if (isRemoved) {
                 isRetryable = false;
-                problem("it was removed, and its disk may be pulled; an empty one at " + site.directory()
+                refuse("it was removed, and its disk may be pulled; an empty one at " + site().directory()
                         + " becomes a new chunk");
                 return;
             }
             // A wrong secret or a wrong cluster can be fixed on the server, so keep retrying.
             isRetryable = result == ResultCode.NOT_AUTHORISED || result == ResultCode.WRONG_CLUSTER;
             retryNs = System.nanoTime() + RETRY_NS;
-            final ChunkIdentity written = identity;
-            String cause = ResultText.of(result, reason, expected, found);
-            if (result == ResultCode.WRONG_CLUSTER && written != null) {
-                if (disks.isWithoutData(site)) {
-                    // The disk has no data to lose, so it may join the server's cluster, which may be newly created.
-                    mayChangeCluster = true;
-                    retryNs = System.nanoTime();
-                    return;
-                }
-                cause = site.directory() + " has data of cluster " + written.clusterId()
-                        + ", but this server belongs to another; connect to that cluster, or empty the directory";
+            stoppedBy = result;
+            if (reason == Reason.INCARNATION_TOO_OLD) {
+                onFenced(expected, found);
+            } else if (reason == Reason.SESSION_SUPERSEDED) {
+                // A clone that includes the memory has the same incarnation.
+                onFenced(incarnation, incarnation);
+            } else if (result == ResultCode.WRONG_CLUSTER && identity != null && !mayChangeCluster) {
+                // A disk with no data to lose may join the server's cluster, which may be newly created.
+                mayResume.start(System.nanoTime(), () -> ChunkDisks.isEmpty(site().directory()));
+            } else {
+                refuse((isRetryable ? "refused, " : "stopped permanently, ") + result + ": "
+                        + ResultText.of(result, reason, expected, found) + (isRetryable ? "; trying again" : ""));
             }
-            problem((isRetryable ? "refused, " : "stopped permanently, ") + result + ": " + cause
-                    + (isRetryable ? "; trying again" : ""));
         }
     }
 }

@@ -2,31 +2,37 @@ package io.stowage.agent;
 
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.probe.FileSystemProbe;
-import io.stowage.probe.FileSystemReport;
-import io.stowage.probe.Reading;
+import io.stowage.probe.Fstab;
+import io.stowage.probe.KernelRoots;
+import io.stowage.probe.TimedRead;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.util.function.Supplier;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Determines which disk is at a chunk's directory. A disk is recognised by its identity file, not by its mount point.
- * Checks have a timeout, so an unresponsive disk does not block the agent for long.
+ * Its methods block if the disk hangs, so they run on workers. Thread-safe.
  */
 final class ChunkDisks {
     /** A directory that every new ext file system has, and that does not count as data. */
     static final String LOST_AND_FOUND = "lost+found";
 
-    private final FileSystemProbe probe;
+    static final FileSystemProbe FILE_SYSTEMS = new FileSystemProbe(KernelRoots.live(), 0);
+    static final Path FSTAB = Path.of("/etc/fstab");
+
+    private final Path fstab;
     private final String dataIp;
 
-    ChunkDisks(final FileSystemProbe probe, final String dataIp) {
-        this.probe = probe;
+    /** With an empty {@code dataIp}, a new chunk accepts any identity file. */
+    ChunkDisks(final Path fstab, final String dataIp) {
+        this.fstab = fstab;
         this.dataIp = dataIp;
     }
 
@@ -50,71 +56,55 @@ final class ChunkDisks {
      */
     record CheckResult(Presence presence, @Nullable ChunkIdentity identity, String text) {}
 
-    CheckResult check(final ChunkSite site) {
+    /** Checks the chunk's directory. That of a new chunk is created, unless its disk is not mounted. */
+    CheckResult check(final ChunkSite site) throws IOException {
         final Path directory = site.directory();
-        return withTimeout("identity of " + directory, () -> {
-            try {
-                final ChunkIdentity found = ChunkIdentity.read(directory);
-                return found == null ? checkWithoutIdentity(site) : checkWithIdentity(site, found);
-            } catch (final NoSuchFileException | NotDirectoryException gone) {
-                return new CheckResult(Presence.MISSING, null, "there is no directory " + directory);
-            } catch (final IOException unreadable) {
-                return new CheckResult(Presence.UNKNOWN, null, directory + " cannot be read: " + unreadable);
+        if (site.isNew() && !Files.isDirectory(directory)) {
+            final Path unmounted = unmounted(site, true);
+            if (unmounted != null) {
+                return missing("nothing is mounted at " + unmounted);
             }
-        });
+            try {
+                Files.createDirectories(directory);
+            } catch (final IOException e) {
+                return missing("cannot create the directory " + directory + " (" + e + ')');
+            }
+        }
+        try {
+            final ChunkIdentity found = ChunkIdentity.read(directory);
+            return found == null ? checkWithoutIdentity(site) : checkWithIdentity(site, found);
+        } catch (final NoSuchFileException | NotDirectoryException gone) {
+            return missing("there is no directory " + directory);
+        } catch (final IOException unreadable) {
+            // The JDK's exception has no error number, so the read is repeated natively.
+            try {
+                TimedRead.nanosOf(directory.resolve(ChunkIdentity.FILE));
+            } catch (final IOException again) {
+                throw TimedRead.isIoError(again) ? again : unreadable;
+            }
+            throw unreadable;
+        }
     }
 
-    /** Reads the identity file in a directory. Returns null if it is absent or unreadable. */
-    @Nullable
-    ChunkIdentity identity(final Path directory) {
-        return withTimeout("identity at " + directory, () -> {
-                    try {
-                        return new CheckResult(Presence.UNKNOWN, ChunkIdentity.read(directory), "");
-                    } catch (final IOException unreadable) {
-                        return new CheckResult(Presence.UNKNOWN, null, "");
-                    }
-                })
-                .identity();
+    /** Writes the file that identifies the chunk, unless its disk has left the directory since the last check. */
+    void writeIdentity(final ChunkSite site, final ChunkIdentity identity) throws IOException {
+        final CheckResult now = check(site);
+        if (now.presence() != Presence.PRESENT) {
+            throw new IOException(now.text());
+        }
+        if (!identity.equals(now.identity())) {
+            identity.write(site.directory());
+        }
     }
 
-    /**
-     * Returns whether the chunk's directory is empty apart from its identity file and lost+found; false if it cannot be
-     * read.
-     */
-    boolean isWithoutData(final ChunkSite site) {
-        return probe.ask("data of " + site.directory(), () -> {
-                    try {
-                        return isEmpty(site.directory());
-                    } catch (final IOException unreadable) {
-                        return false;
-                    }
-                })
-                .orElse(false);
-    }
-
-    /**
-     * Writes the file that identifies the chunk on its disk, and returns the chunk's configuration updated with its ID
-     * and current mount point.
-     */
-    ChunkSite writeIdentity(final ChunkSite site, final ChunkIdentity identity) throws IOException {
-        identity.write(site.directory());
-        return site.withIdentity(
-                identity.chunk(),
-                probe.of(site.directory())
-                        .map(report -> report.mountPoint().toString())
-                        .orElse(""));
-    }
-
-    private CheckResult withTimeout(final String subject, final Supplier<CheckResult> call) {
-        return switch (probe.ask(subject, call)) {
-            case Reading.Measured<CheckResult>(CheckResult result) -> result;
-            case Reading.Unavailable<CheckResult>(String reason) -> new CheckResult(Presence.UNKNOWN, null, reason);
-        };
+    private static CheckResult missing(final String text) {
+        return new CheckResult(Presence.MISSING, null, text);
     }
 
     private CheckResult checkWithIdentity(final ChunkSite site, final ChunkIdentity found) {
         // The identity file has the disk's last address, which identifies it while the site has no chunk ID yet.
         return found.chunk() == site.chunk()
+                        || (site.chunk() == 0 && dataIp.isEmpty())
                         || (found.port() == site.port() && found.ip().equals(dataIp))
                 ? new CheckResult(Presence.PRESENT, found, "")
                 : new CheckResult(
@@ -126,37 +116,61 @@ final class ChunkDisks {
 
     /**
      * Determines whether a directory without an identity file is on the chunk's own disk, an empty replacement or
-     * another disk. Versions before 0.3 wrote no such file, so a chunk without a saved ID accepts any disk that is
-     * large enough.
+     * another disk. Versions before 0.3 wrote no such file, so a chunk without a saved ID accepts any disk that has
+     * files or is large enough.
      */
     private CheckResult checkWithoutIdentity(final ChunkSite site) throws IOException {
         final Path directory = site.directory();
-        if (!(probe.of(directory) instanceof Reading.Measured<FileSystemReport>(FileSystemReport report))) {
-            return new CheckResult(Presence.UNKNOWN, null, "the file system of " + directory + " is unresponsive");
+        final boolean isEmpty = isEmpty(directory);
+        final Path unmounted = unmounted(site, isEmpty || site.isNew());
+        if (unmounted != null) {
+            return missing("nothing is mounted at " + unmounted);
         }
-        final Path mountPoint = report.mountPoint();
         if (site.chunk() == 0) {
-            final long totalBytes =
-                    report.space().map(space -> space.totalBytes()).orElse(Long.MAX_VALUE);
-            return site.capacityBytes() <= totalBytes
+            // Version 0.5 and older could save a capacity above the disk's size, but only for a directory with files.
+            return !isEmpty
+                            || site.capacityBytes()
+                                    <= FILE_SYSTEMS.space(directory).totalBytes()
                     ? new CheckResult(Presence.PRESENT, null, "")
-                    : new CheckResult(
-                            Presence.MISSING, null, directory + " is on a smaller disk, mounted at " + mountPoint);
+                    : missing(directory + " is on a smaller disk, mounted at "
+                            + FILE_SYSTEMS.read(directory).mountPoint());
         }
-        final Path before = Path.of(site.mountPoint());
-        if (!before.equals(mountPoint) && before.startsWith(mountPoint)) {
-            return new CheckResult(Presence.MISSING, null, "nothing is mounted at " + before);
-        }
-        return isEmpty(directory)
+        return isEmpty
                 ? new CheckResult(Presence.EMPTY, null, directory + " is on an empty disk")
-                : new CheckResult(
-                        Presence.MISSING,
-                        null,
-                        directory + " has files, but no chunk identity file (" + ChunkIdentity.FILE + ')');
+                : missing(directory + " has files, but no chunk identity file (" + ChunkIdentity.FILE + ')');
+    }
+
+    /** Returns the mount point at which the directory's disk was, or should be according to fstab, if nothing is mounted there. */
+    private @Nullable Path unmounted(final ChunkSite site, final boolean usesFstab) throws IOException {
+        final Path directory = resolved(site.directory());
+        final Path actual = FILE_SYSTEMS.read(existingPart(directory)).mountPoint();
+        final List<Path> expected = new ArrayList<>(List.of(Path.of(site.mountPoint())));
+        for (final Path listed : usesFstab ? Fstab.mountPoints(fstab) : List.<Path>of()) {
+            // Other entries are not resolved, because their disks may hang.
+            if ((directory.startsWith(listed) || site.directory().startsWith(listed))
+                    && directory.startsWith(resolved(listed))) {
+                expected.add(resolved(listed));
+            }
+        }
+        return expected.stream()
+                .filter(path -> path.startsWith(actual) && !path.equals(actual))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Resolves the symbolic links of a path whose end need not exist. */
+    private static Path resolved(final Path path) throws IOException {
+        final Path existing = existingPart(path);
+        return existing.toRealPath().resolve(existing.relativize(path));
+    }
+
+    private static Path existingPart(final Path path) {
+        final Path parent = path.getParent();
+        return parent == null || Files.exists(path) ? path : existingPart(parent);
     }
 
     /** Returns whether a directory contains nothing but lost+found and the identity file. */
-    private static boolean isEmpty(final Path directory) throws IOException {
+    static boolean isEmpty(final Path directory) throws IOException {
         try (Stream<Path> names = Files.list(directory)) {
             return names.map(name -> String.valueOf(name.getFileName()))
                     .allMatch(name -> name.equals(LOST_AND_FOUND) || name.startsWith(ChunkIdentity.FILE));

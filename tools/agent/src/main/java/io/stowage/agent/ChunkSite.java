@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * @param directory the chunk's directory on its disk.
  * @param capacityBytes the last reported capacity; 0 if there is none yet.
  * @param chunk the chunk ID; 0 until the identity file is written.
- * @param mountPoint the disk's mount point when the identity file was written; empty if unknown.
+ * @param mountPoint the mount point of the last disk that was in this directory; empty if unknown.
  * @param tier the tier that the chunk offers.
  */
 public record ChunkSite(int port, Path directory, long capacityBytes, int chunk, String mountPoint, Tier tier) {
@@ -31,6 +31,11 @@ public record ChunkSite(int port, Path directory, long capacityBytes, int chunk,
 
     public ChunkSite withCapacity(final long bytes) {
         return new ChunkSite(port, directory, bytes, chunk, mountPoint, tier);
+    }
+
+    /** Returns whether this chunk has never been in service. */
+    boolean isNew() {
+        return chunk == 0 && capacityBytes == 0;
     }
 
     ChunkSite withTier(final Tier other) {

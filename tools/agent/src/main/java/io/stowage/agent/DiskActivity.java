@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Computes a block device's I/O rates from successive samples of the kernel's counters
@@ -15,6 +16,8 @@ final class DiskActivity {
     private static final int READ_SECTORS = 2;
     private static final int WRITES = 4;
     private static final int WRITTEN_SECTORS = 6;
+    private static final int IN_FLIGHT = 8;
+    private static final Pattern SPACES = Pattern.compile("\\s+");
     private static final double NS_PER_SECOND = 1e9;
 
     /**
@@ -32,7 +35,24 @@ final class DiskActivity {
     /** I/O rates, per second. */
     record Load(long reads, long writes, long readBytes, long writtenBytes) {}
 
+    /** What the device did between two samples. {@code isStuck} means that it had requests, and completed none. */
+    record Progress(Optional<Load> load, boolean hasRead, boolean hasWritten, boolean isStuck) {
+        static final Progress UNKNOWN = new Progress(Optional.empty(), false, false, false);
+    }
+
     DiskActivity() {}
+
+    /** Like {@link #sample}, but also returns whether the device completes requests. */
+    Progress progress(final Path stat, final int sharers, final long nowNs) {
+        final long[] before = counters;
+        final Optional<Load> load = sample(stat, sharers, nowNs);
+        if (load.isEmpty() || counters.length <= IN_FLIGHT) {
+            return Progress.UNKNOWN;
+        }
+        final boolean hasRead = counters[READS] != before[READS];
+        final boolean hasWritten = counters[WRITES] != before[WRITES];
+        return new Progress(load, hasRead, hasWritten, counters[IN_FLIGHT] > 0 && !hasRead && !hasWritten);
+    }
 
     /** Returns the path of the sysfs counters for a {@code major:minor} device number. */
     static Path countersOf(final String deviceNumber) {
@@ -80,7 +100,7 @@ final class DiskActivity {
 
     private static long[] read(final Path stat) {
         try {
-            final String[] fields = Files.readString(stat).strip().split("\\s+", -1);
+            final String[] fields = SPACES.split(Files.readString(stat).strip(), -1);
             final long[] values = new long[fields.length];
             for (int i = 0; i < fields.length; i++) {
                 values[i] = Long.parseUnsignedLong(fields[i]);

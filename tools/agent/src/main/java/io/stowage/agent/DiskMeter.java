@@ -16,21 +16,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures the health of the disk behind one file system. It has its own thread, so that a hung disk does not delay
- * keepalives. The thread ends if its results are unused for two minutes, as after the disk is removed.
+ * keepalives.
  */
 final class DiskMeter {
-    private static final Logger LOGGER = LoggerFactory.getLogger(DiskMeter.class);
-
     private static final long READ_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SMART_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long SMART_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long IDLE_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
     private static final int KELVIN_AT_0_CELSIUS = 273;
     private static final int ALL_PERCENT = 100;
 
@@ -45,9 +41,9 @@ final class DiskMeter {
     private final SmartHistory history = new SmartHistory();
     private final FileSystemReport fileSystem;
     private final Thread thread;
+    private final Path file;
+    private final Consumer<String> log;
 
-    private volatile Path file;
-    private volatile long lastUsedNs = System.nanoTime();
     private volatile @Nullable Disk disk;
     private volatile boolean isClosed;
 
@@ -73,7 +69,8 @@ final class DiskMeter {
     }
 
     /** Starts the measuring thread, which times reads of {@code file} on the file system. */
-    DiskMeter(final FileSystemReport fileSystem, final Path file) {
+    DiskMeter(final FileSystemReport fileSystem, final Path file, final Consumer<String> log) {
+        this.log = log;
         this.fileSystem = fileSystem;
         this.file = file;
         thread = Thread.ofPlatform().daemon().name("stowage-disk").unstarted(this::run);
@@ -83,13 +80,9 @@ final class DiskMeter {
     /**
      * Adds the disk's latest health results to a keepalive's measurement.
      *
-     * @param probeFile the file whose reads are timed from now on.
      * @param sharers the number of chunks on the disk.
      */
-    void addTo(final ChunkMeasurement measurement, final Path probeFile, final int sharers) {
-        file = probeFile;
-        lastUsedNs = System.nanoTime();
-        measurement.ioErrors(timer.hasIoErrors());
+    void addTo(final ChunkMeasurement measurement, final int sharers) {
         final Disk known = disk;
         if (known != null) {
             // Offset the model hash by the number of chunks on the disk. The server compares the latencies of equal
@@ -111,8 +104,8 @@ final class DiskMeter {
                 : bits & ~Protocol.EXTENDED_DISK_WARNINGS;
     }
 
-    boolean hasEnded() {
-        return !thread.isAlive();
+    ReadTimer reads() {
+        return timer;
     }
 
     void close() {
@@ -122,12 +115,12 @@ final class DiskMeter {
 
     private void run() {
         long smartAtNs = System.nanoTime();
-        while (!isClosed && System.nanoTime() - lastUsedNs < IDLE_TIMEOUT_NS) {
+        while (!isClosed) {
+            timer.measure(file);
             if (System.nanoTime() - smartAtNs >= 0) {
                 smartAtNs = System.nanoTime() + SMART_INTERVAL_NS;
                 disk = identify(probe.behind(fileSystem.mountPoint()).orElse(List.of()));
             }
-            timer.measure(file);
             LockSupport.parkNanos(READ_INTERVAL_NS);
         }
     }
@@ -145,7 +138,7 @@ final class DiskMeter {
         if (before == null && worst == null) {
             behind.forEach(each -> {
                 if (each.report() instanceof Reading.Unavailable<DiskHealthReport>(String reason)) {
-                    LOGGER.info("no SMART values for {}: {}", fileSystem.mountPoint(), reason);
+                    log.accept("no SMART values for " + fileSystem.mountPoint() + ": " + reason);
                 }
             });
         }

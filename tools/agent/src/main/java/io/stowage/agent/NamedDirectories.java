@@ -4,9 +4,13 @@ import io.stowage.codecs.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The explicitly configured chunk directories, by tier. */
 record NamedDirectories(List<Path> capacity, List<Path> performance) {
+    private static final Logger LOGGER = LoggerFactory.getLogger(NamedDirectories.class);
+
     NamedDirectories {
         capacity = normalized(capacity);
         performance = normalized(performance);
@@ -21,14 +25,18 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
         return paths.stream().map(path -> path.toAbsolutePath().normalize()).toList();
     }
 
+    List<Path> all() {
+        return Stream.concat(capacity.stream(), performance.stream()).toList();
+    }
+
     boolean isEmpty() {
         return capacity.isEmpty() && performance.isEmpty();
     }
 
     /**
-     * Returns a chunk configuration for each configured directory. Throws {@link AgentException} if a registered chunk
-     * would change tier, because its segments would not be found there, or if only PERFORMANCE directories are
-     * configured although a CAPACITY chunk exists.
+     * Returns a chunk configuration for each configured directory. A registered chunk keeps its tier, because its segments
+     * would not be found in the other. Throws {@link AgentException} if only PERFORMANCE directories are configured although a
+     * CAPACITY chunk exists.
      */
     List<ChunkSite> sites(final SitePlanner planner, final AgentState before, final int firstPort) {
         for (final ChunkSite site : before.sites()) {
@@ -38,9 +46,7 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
                                 + " would no longer be served; name the CAPACITY directories too, with --chunk-dir or agent.chunk-directories");
             }
         }
-        return planner
-                .named(Stream.concat(capacity.stream(), performance.stream()).toList(), before, firstPort)
-                .stream()
+        return planner.named(all(), before, firstPort).stream()
                 .map(site -> withTier(site, before))
                 .toList();
     }
@@ -49,9 +55,11 @@ record NamedDirectories(List<Path> capacity, List<Path> performance) {
         final Tier tier = performance.contains(site.directory()) ? Tier.PERFORMANCE : Tier.CAPACITY;
         for (final ChunkSite known : before.sites()) {
             if (known.port() == site.port() && known.capacityBytes() > 0 && known.tier() != tier) {
-                throw new AgentException(
-                        site.directory() + " is registered as a chunk of the " + known.tier()
-                                + " tier; to change its tier, remove that chunk with 'stowage chunk remove' and name a new, empty directory");
+                LOGGER.warn(
+                        "{} is registered as a chunk of the {} tier, and stays in it; to change its tier, remove that chunk with 'stowage chunk remove' and name a new, empty directory",
+                        site.directory(),
+                        known.tier());
+                return site.withTier(known.tier());
             }
         }
         return site.withTier(tier);

@@ -2,12 +2,14 @@ package io.stowage.agent;
 
 import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkMeasurement;
+import io.stowage.codecs.DiskFault;
 import io.stowage.probe.FileSystemProbe;
-import io.stowage.probe.NodeProbe;
-import io.stowage.probe.Reading;
+import io.stowage.probe.KernelRoots;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -23,11 +25,8 @@ import org.slf4j.LoggerFactory;
 public final class NodeAgent implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(NodeAgent.class);
 
-    /**
-     * The file system timeout during startup. It is generous, because a booting machine is busy and no keepalive is due
-     * yet. A hung disk delays the others by this long.
-     */
-    private static final long ANSWER_LIMIT_AT_START_NS = TimeUnit.SECONDS.toNanos(5);
+    /** How long planning waits for all disks together. A disk that responds later is planned then. */
+    private static final long ANSWER_LIMIT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int POLLS_PER_KEEPALIVE = 10;
     private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -40,66 +39,78 @@ public final class NodeAgent implements AutoCloseable {
 
     private final Path dataDirectory;
     private final SitePlanner planner;
-    private final SiteMeter meter;
     private final List<ChunkAgent> chunks = new ArrayList<>();
     private final @Nullable PathWatch paths;
     private final NodePlan plan;
     private final AgentConnection connection;
-    private final ChunkDisks disks;
-    private final DiskMeters diskMeters = new DiskMeters();
+    private final StateWriter writer;
+    private final BackgroundCall<Optional<Reloaded>> planning = new BackgroundCall<>(failure -> {
+        LOGGER.warn("reload failed, keeping the previous configuration: {}", failure.getMessage());
+        return Optional.empty();
+    });
+    private AgentSettings settings;
+    private @Nullable Supplier<AgentSettings> requestedSettings;
+    private boolean isPlanOutdated;
     private AgentState state;
     private @Nullable ChunkAgent networkReporter;
     private boolean isDisconnected;
 
+    private record Reloaded(AgentSettings settings, List<ChunkSite> sites) {}
+
     private NodeAgent(
             final Path dataDirectory,
-            final FileSystemProbe probe,
+            final SitePlanner planner,
             final NodePlan plan,
             final AgentConnection connection) {
         this.dataDirectory = dataDirectory;
         state = plan.state();
         this.plan = plan;
         this.connection = connection;
-        disks = new ChunkDisks(probe, state.dataIp());
-        planner = new SitePlanner(probe, dataDirectory);
-        meter = new SiteMeter(probe);
+        this.planner = planner;
+        settings = plan.settings();
+        writer = new StateWriter(dataDirectory, plan.loadError());
+        writer.flush(state);
         paths = PathWatch.start(state.dataIp(), state.takenPorts());
     }
 
     /** Plans the node's chunks and creates the agent. It connects, and keeps retrying, as {@link #poll} is called. */
     public static NodeAgent start(
             final AgentSettings settings, final Path dataDirectory, final AgentConnection connection) {
-        final NodeProbe probe = new NodeProbe.Context().conclude();
-        final NodeProbe startupProbe =
-                new NodeProbe.Context().answerLimitNs(ANSWER_LIMIT_AT_START_NS).conclude();
-        final NodePlan plan =
-                NodePlan.make(settings, dataDirectory, startupProbe.fileSystems(), connection.isToThisMachine());
-        final NodeAgent agent = new NodeAgent(dataDirectory, probe.fileSystems(), plan, connection);
+        final SitePlanner planner =
+                new SitePlanner(new FileSystemProbe(KernelRoots.live(), ANSWER_LIMIT_NS), dataDirectory);
+        final NodePlan plan = NodePlan.make(settings, dataDirectory, planner, connection.isToThisMachine());
+        final NodeAgent agent = new NodeAgent(dataDirectory, planner, plan, connection);
         plan.state().sites().forEach(site -> agent.chunks.add(agent.chunk(site)));
         return agent;
     }
 
     private ChunkAgent chunk(final ChunkSite site) {
         final List<Supplier<SessionContext>> channels = connection.chunkChannels().get().stream()
-                .<Supplier<SessionContext>>map(channel ->
-                        () -> connection.sessions().get().channel(channel).incarnation(state.incarnation()))
+                .<Supplier<SessionContext>>map(
+                        channel -> () -> connection.sessions().get().channel(channel))
                 .toList();
-        return new ChunkAgent(
-                site, plan, channels, this::measure, this::onChange, disks, diskMeters, this::addLinkSpeed);
+        return new ChunkAgent(site, plan, channels, this);
     }
 
     /** Runs one iteration of the agent's loop, and returns the amount of work done; 0 if idle. */
     public int poll() {
         int work = paths == null ? 0 : paths.poll();
         chooseNetworkReporter();
-        chunks.replaceAll(chunk -> chunk.isReplaced() ? successor(chunk) : chunk);
-        for (final ChunkAgent chunk : chunks) {
-            work += chunk.poll();
-            if (chunk.chunk() == 0 && !chunk.isStopped() && chunk.problem().isEmpty()) {
-                // Register chunks one at a time, so that their IDs follow the order of their ports.
-                break;
-            }
+        pollPlanning();
+        if (!planning.isPending()) {
+            chunks.replaceAll(chunk -> chunk.isReplaced() ? successor(chunk) : chunk);
         }
+        boolean mayRegister = true;
+        for (final ChunkAgent chunk : chunks) {
+            work += chunk.poll(mayRegister);
+            // Register chunks one at a time, so that their IDs follow the order of their ports.
+            mayRegister &=
+                    chunk.chunk() != 0 || chunk.isStopped() || !chunk.problem().isEmpty();
+        }
+        if (isRenamed() && chunks.stream().anyMatch(ChunkAgent::isUncontested)) {
+            state = state.withNodeName(plan.nodeName());
+        }
+        writer.poll(state);
         logConnectionChange();
         return work;
     }
@@ -115,26 +126,43 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     /**
-     * Applies the currently configured chunk directories. Unchanged chunks keep their sessions. An invalid
+     * Reads the configured chunk directories on a worker, and applies them in a later poll. Unchanged chunks keep their sessions. An invalid
      * configuration is logged and ignored.
      */
     public void reload(final Supplier<AgentSettings> configuration) {
-        final AgentSettings settings;
-        final AgentState next;
-        try {
-            settings = configuration.get();
-            final NamedDirectories named = settings.directories();
-            next = state.with(
-                    named.isEmpty()
-                            ? planner.extend(state, settings.chunkCount(), plan.firstPort())
-                            : named.sites(planner, state, plan.firstPort()));
-            next.save(dataDirectory);
-        } catch (final RuntimeException faulty) {
-            LOGGER.warn("reload failed, keeping the previous configuration: {}", faulty.getMessage());
+        requestedSettings = configuration;
+        planAgain();
+    }
+
+    /** Matches the disks to the chunks again. */
+    void planAgain() {
+        isPlanOutdated = true;
+    }
+
+    private void pollPlanning() {
+        Objects.requireNonNullElse(planning.take(), Optional.<Reloaded>empty()).ifPresent(this::apply);
+        if (!isPlanOutdated || planning.isPending()) {
             return;
         }
+        final AgentState before = state;
+        final AgentSettings current = settings;
+        final Supplier<AgentSettings> requested = requestedSettings;
+        requestedSettings = null;
+        isPlanOutdated = false;
+        planning.start(System.nanoTime(), () -> {
+            final AgentSettings next = requested == null ? current : requested.get();
+            final NamedDirectories named = next.directories();
+            return Optional.of(new Reloaded(
+                    next,
+                    named.isEmpty()
+                            ? planner.extend(before, next.chunkCount(), plan.firstPort())
+                            : named.sites(planner, before, plan.firstPort())));
+        });
+    }
+
+    private void apply(final Reloaded next) {
+        settings = next.settings();
         final Set<Integer> knownPorts = state.takenPorts();
-        state = next;
         final List<ChunkAgent> dropped = new ArrayList<>(chunks);
         chunks.clear();
         for (final ChunkSite site : next.sites()) {
@@ -150,6 +178,7 @@ public final class NodeAgent implements AutoCloseable {
                 paths.answerAt(site.port());
             }
         }
+        state = state.with(chunks.stream().map(ChunkAgent::site).toList());
         for (final ChunkAgent chunk : dropped) {
             LOGGER.info(
                     "chunk {} is no longer served at {}",
@@ -185,7 +214,11 @@ public final class NodeAgent implements AutoCloseable {
     private ChunkAgent successor(final ChunkAgent gone) {
         final ChunkSite before = gone.site();
         final ChunkSite site = new ChunkSite(
-                        SitePlanner.nextPort(state.takenPorts(), plan.firstPort(), 0), before.directory(), 0)
+                        SitePlanner.nextPort(state.takenPorts(), plan.firstPort(), 0),
+                        before.directory(),
+                        0,
+                        0,
+                        before.mountPoint())
                 .withTier(before.tier());
         LOGGER.info(
                 "a new chunk on port {}: {} is on an empty disk, and chunk {} on port {} was on another",
@@ -196,7 +229,6 @@ public final class NodeAgent implements AutoCloseable {
         state = state.with(state.sites().stream()
                 .map(one -> one.port() == before.port() ? site : one)
                 .toList());
-        state.save(dataDirectory);
         if (paths != null) {
             paths.answerAt(site.port());
         }
@@ -242,29 +274,55 @@ public final class NodeAgent implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(chunks);
-        diskMeters.close();
         CloseHelper.quietClose(paths);
+        writer.flush(state);
     }
 
-    private void addLinkSpeed(final ChunkMeasurement measurement) {
+    void addLinkSpeed(final ChunkMeasurement measurement) {
         if (paths != null) {
             paths.addLinkSpeed(measurement);
         }
     }
 
-    private Reading<SiteMeter.Measured> measure(final ChunkSite site) {
-        return meter.measure(
-                site,
-                chunks.stream()
-                        .filter(chunk -> !chunk.isGone())
-                        .map(ChunkAgent::site)
-                        .toList());
+    /** Returns whether a chunk that has never been in service may register. */
+    boolean mayCreate(final ChunkSite site) {
+        return !mayBeClone() && writer.hasSaved(site.port());
     }
 
-    private void onChange(final ChunkSite changed) {
+    /** Returns whether the state may be another machine's, whose disks this agent must not declare lost or replace. */
+    boolean mayBeClone() {
+        return isRenamed() || chunks.stream().anyMatch(ChunkAgent::wasTakenBack);
+    }
+
+    private boolean isRenamed() {
+        return !state.nodeName().equals(plan.nodeName());
+    }
+
+    Fault cloneFault() {
+        return new Fault(
+                DiskFault.DUPLICATE,
+                plan.nodeName() + " has the agent.json of " + state.nodeName()
+                        + (isRenamed()
+                                ? "; if it was only renamed, start it with its former --node-name"
+                                : ", another running machine"));
+    }
+
+    Fault stateFault() {
+        return writer.fault();
+    }
+
+    /** Returns whether another agent has started from the same data directory. Blocks, and may be called on any thread. */
+    boolean hasSuccessor() {
+        try {
+            return AgentState.load(dataDirectory).incarnation() > plan.state().incarnation();
+        } catch (final AgentException unreadable) {
+            return false;
+        }
+    }
+
+    void onChange(final ChunkSite changed) {
         state = state.with(state.sites().stream()
                 .map(site -> site.port() == changed.port() ? changed : site)
                 .toList());
-        state.save(dataDirectory);
     }
 }

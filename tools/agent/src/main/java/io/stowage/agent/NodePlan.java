@@ -1,11 +1,11 @@
 package io.stowage.agent;
 
 import io.stowage.client.chunk.ChunkRegistration;
-import io.stowage.probe.FileSystemProbe;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Determines the address and chunks with which this machine registers, from the saved state, the settings and the
@@ -14,23 +14,35 @@ import java.util.List;
 final class NodePlan {
     private final AgentSettings settings;
     private final AgentState state;
+    private final String nodeName;
+    private final String loadError;
 
-    private NodePlan(final AgentSettings settings, final AgentState state) {
+    private NodePlan(
+            final AgentSettings settings, final AgentState state, final String nodeName, final String loadError) {
         this.settings = settings;
         this.state = state;
+        this.nodeName = nodeName;
+        this.loadError = loadError;
     }
 
     /**
-     * Determines this node's address and chunk directories, and saves them in the data directory.
+     * Determines this node's address and chunk directories.
      *
      * @param isServerHere whether the server runs on this machine, so that a detected loopback address is acceptable.
      */
     static NodePlan make(
             final AgentSettings settings,
             final Path dataDirectory,
-            final FileSystemProbe probe,
+            final SitePlanner planner,
             final boolean isServerHere) {
-        final AgentState before = AgentState.load(dataDirectory);
+        AgentState before;
+        String loadError = "";
+        try {
+            before = AgentState.load(dataDirectory);
+        } catch (final AgentException damaged) {
+            before = fromDisks(settings, planner).orElseThrow(() -> damaged);
+            loadError = String.valueOf(damaged.getMessage());
+        }
         final String configured = settings.node().dataIp();
         // Never change a saved address automatically: early during boot, the default route may lead to another network.
         final String ip =
@@ -44,8 +56,8 @@ final class NodePlan {
                     "this machine has no externally reachable address yet; start the agent once its network is"
                             + " up, or specify the address with --data-ip");
         }
-        final SitePlanner planner = new SitePlanner(probe, dataDirectory);
-        final AgentState known = new AgentState(ip, before.sites(), before.incarnation(), before.formerPorts());
+        final AgentState known =
+                new AgentState(ip, before.sites(), before.incarnation(), before.formerPorts(), before.nodeName());
         final int firstPort = settings.firstPort();
         final NamedDirectories named = settings.directories();
         final List<ChunkSite> sites;
@@ -61,14 +73,38 @@ final class NodePlan {
             sites = planner.extend(known, wanted, firstPort);
         }
         if (!before.dataIp().isEmpty() && !ip.equals(before.dataIp())) {
-            requireIds(sites, before.dataIp(), new ChunkDisks(probe, ip));
+            requireIds(sites, before.dataIp(), planner);
         }
         // The incarnation increases with each start, even if the clock was set back.
         final long incarnation = Math.max(before.incarnation() + 1, System.currentTimeMillis());
-        final NodePlan plan =
-                new NodePlan(settings, new AgentState(ip, known.sites(), incarnation, known.formerPorts()).with(sites));
-        plan.state.save(dataDirectory);
-        return plan;
+        final String name = nodeName(settings, ip);
+        // Another name at an address that this machine does not have suggests a clone. The saved name stays until that
+        // is disproved.
+        final boolean mayBeClone = !before.nodeName().isEmpty()
+                && ip.equals(before.dataIp())
+                && !sites.stream().allMatch(ChunkSite::isNew)
+                && !DataAddress.isOwn(ip);
+        return new NodePlan(
+                settings,
+                new AgentState(
+                                ip,
+                                known.sites(),
+                                incarnation,
+                                known.formerPorts(),
+                                mayBeClone ? before.nodeName() : name)
+                        .with(sites),
+                name,
+                loadError);
+    }
+
+    /** Returns a substitute for a damaged state, if a configured directory has an identity file with this machine's address. */
+    private static Optional<AgentState> fromDisks(final AgentSettings settings, final SitePlanner planner) {
+        return planner.identities(settings.directories().all()).values().stream()
+                .map(found -> found.identity().ip())
+                .filter(ip ->
+                        ip.equals(settings.node().dataIp()) || ip.equals(DataAddress.LOOPBACK) || DataAddress.isOwn(ip))
+                .findFirst()
+                .map(ip -> new AgentState(ip, List.of(), 0));
     }
 
     /**
@@ -76,9 +112,11 @@ final class NodePlan {
      * before version 0.3. Such a chunk is identified only by its address, so it would register as new and its data
      * would be orphaned.
      */
-    private static void requireIds(final List<ChunkSite> sites, final String formerIp, final ChunkDisks disks) {
+    private static void requireIds(final List<ChunkSite> sites, final String formerIp, final SitePlanner planner) {
         for (final ChunkSite site : sites) {
-            if (site.capacityBytes() > 0 && site.chunk() == 0 && disks.identity(site.directory()) == null) {
+            if (site.capacityBytes() > 0
+                    && site.chunk() == 0
+                    && planner.identities(List.of(site.directory())).isEmpty()) {
                 throw new AgentException("this node is registered as " + formerIp + ", and " + site.directory()
                         + " has no chunk identity yet; start the agent once with --data-ip " + formerIp
                         + " (the machine need not have that address any more), then with the new address");
@@ -100,7 +138,7 @@ final class NodePlan {
 
     ChunkRegistration registration(final ChunkSite site) {
         return new ChunkRegistration(
-                nodeName(),
+                nodeName,
                 state.dataIp(),
                 settings.node().zone(),
                 settings.node().rack(),
@@ -111,7 +149,20 @@ final class NodePlan {
                 0);
     }
 
-    private String nodeName() {
+    AgentSettings settings() {
+        return settings;
+    }
+
+    /** Returns why the saved state could not be read; empty if it could. */
+    String loadError() {
+        return loadError;
+    }
+
+    String nodeName() {
+        return nodeName;
+    }
+
+    private static String nodeName(final AgentSettings settings, final String ip) {
         final String configured = settings.node().name();
         if (!configured.isEmpty()) {
             return configured;
@@ -119,7 +170,7 @@ final class NodePlan {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (final UnknownHostException nameless) {
-            return state.dataIp();
+            return ip;
         }
     }
 }

@@ -27,6 +27,7 @@ final class ReadTimer {
 
     private int cleanNeeded;
     private volatile boolean hasIoErrors;
+    private volatile boolean isFailing;
     private volatile long medianNs;
     private volatile long startedNs;
     private volatile boolean isReading;
@@ -49,17 +50,29 @@ final class ReadTimer {
                 isReading = true;
                 timesNs[i] = reader.nanosOf(file);
             }
+            isFailing = false;
             Arrays.sort(timesNs);
             medianNs = timesNs[READS / 2];
             cleanNeeded = Math.max(0, cleanNeeded - 1);
         } catch (final IOException failure) {
             // Do not fall back to buffered reads: a page cache latency would make all other disks look slow.
             medianNs = 0;
-            cleanNeeded = TimedRead.isIoError(failure) ? CLEAN_MEASUREMENTS : cleanNeeded;
+            isFailing = TimedRead.isIoError(failure);
+            cleanNeeded = isFailing ? CLEAN_MEASUREMENTS : cleanNeeded;
         } finally {
             hasIoErrors = cleanNeeded > 0;
             isReading = false;
         }
+    }
+
+    /** Returns whether the latest read ended with an I/O error. */
+    boolean isFailing() {
+        return isFailing;
+    }
+
+    /** Returns for how long the current read has been in progress; 0 if there is none. */
+    long ageNs() {
+        return isReading ? System.nanoTime() - startedNs : 0;
     }
 
     boolean hasIoErrors() {
@@ -71,7 +84,7 @@ final class ReadTimer {
      * measurement.
      */
     long micros() {
-        final long waitedNs = isReading ? System.nanoTime() - startedNs : 0;
+        final long waitedNs = ageNs();
         return Math.ceilDiv(waitedNs > HANGS_NS ? Math.max(waitedNs, medianNs) : medianNs, 1_000);
     }
 }

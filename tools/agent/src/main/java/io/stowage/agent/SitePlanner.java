@@ -1,24 +1,34 @@
 package io.stowage.agent;
 
+import static io.stowage.agent.SiteMeter.identity;
+
 import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.probe.FileStatus;
 import io.stowage.probe.FileSystemKind;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.FileSystemSpace;
 import io.stowage.probe.Reading;
+import io.stowage.probe.linux.Statx.Inode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the directories and ports of this node's chunks. A new chunk goes to the file system on which its share of
@@ -26,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * writable.
  */
 final class SitePlanner {
+    private static final Logger LOGGER = LoggerFactory.getLogger(SitePlanner.class);
+
     /** Smaller file systems (boot partitions and the like) are left alone. */
     private static final long MIN_AVAILABLE_BYTES = 4L << 30;
 
@@ -47,7 +59,7 @@ final class SitePlanner {
     private record Candidate(String identity, Path parentDirectory, long availableBytes) {}
 
     /**
-     * Returns a chunk configuration for each directory, creating new directories. A disk with an identity file remains
+     * Returns a chunk configuration for each directory. A disk with an identity file remains
      * that chunk wherever it is mounted, and gets a new port if it comes from another node. Otherwise, a known
      * directory keeps its port and capacity even if its disk is absent.
      */
@@ -56,29 +68,42 @@ final class SitePlanner {
                 .map(directory -> directory.toAbsolutePath().normalize())
                 .distinct()
                 .toList();
-        final Map<Path, ChunkSite> identified = identified(paths, before, firstPort);
+        final Map<Path, Found> found = identities(paths);
+        final Map<Path, ChunkSite> identified = identified(originals(found, before), before, firstPort);
         final Set<Integer> here =
                 identified.values().stream().map(ChunkSite::port).collect(Collectors.toSet());
         final Set<Integer> taken = before.takenPorts();
         taken.addAll(here);
+        found.values().stream()
+                .map(Found::identity)
+                .filter(identity -> identity.ip().equals(before.dataIp()))
+                .forEach(identity -> taken.add(identity.port()));
+        // When mounts shift, the chunk of the missing disk takes the path that was left empty, and is reported from
+        // there.
+        final Deque<ChunkSite> displaced = before.sites().stream()
+                .filter(site ->
+                        site.chunk() != 0 && identified.containsKey(site.directory()) && !here.contains(site.port()))
+                .collect(Collectors.toCollection(ArrayDeque::new));
         final List<ChunkSite> sites = new ArrayList<>();
         for (final Path path : paths) {
             final ChunkSite known = identified.getOrDefault(path, at(path, before.sites()));
             if (known != null && (identified.containsKey(path) || !here.contains(known.port()))) {
                 sites.add(known);
+            } else if (known != null && !displaced.isEmpty()) {
+                final ChunkSite gone = displaced.remove();
+                sites.add(new ChunkSite(gone.port(), path, gone.capacityBytes(), gone.chunk(), known.mountPoint()));
             } else {
-                create(path);
                 final int port = nextPort(taken, firstPort, 0);
-                sites.add(new ChunkSite(port, path, 0));
+                sites.add(new ChunkSite(port, path, 0, 0, known == null ? "" : known.mountPoint()));
                 taken.add(port);
             }
         }
         return sites;
     }
 
-    /** Returns the chunk configuration of each path that contains a chunk identity file. */
-    private Map<Path, ChunkSite> identified(final List<Path> paths, final AgentState before, final int firstPort) {
-        final Map<Path, ChunkIdentity> identities = identities(paths, before);
+    /** Returns the chunk configuration for each identity file. */
+    private static Map<Path, ChunkSite> identified(
+            final Map<Path, ChunkIdentity> identities, final AgentState before, final int firstPort) {
         final Map<Path, ChunkSite> identified = new HashMap<>();
         final Set<Integer> ports = new HashSet<>();
         identities.forEach((path, identity) -> {
@@ -98,22 +123,59 @@ final class SitePlanner {
         return identified;
     }
 
-    private Map<Path, ChunkIdentity> identities(final List<Path> paths, final AgentState before) {
-        final ChunkDisks disks = new ChunkDisks(probe, before.dataIp());
-        final Map<String, Path> places = new HashMap<>();
-        final Map<Path, ChunkIdentity> identities = new LinkedHashMap<>();
-        for (final Path path : paths) {
-            final ChunkIdentity identity = disks.identity(path);
-            if (identity != null) {
-                final Path other = places.put(identity.clusterId() + " " + identity.chunk(), path);
-                if (other != null) {
-                    throw new AgentException(other + " and " + path + " both identify as chunk " + identity.chunk()
-                            + ": one is a copy of the other; omit the copy, or empty it to create a new chunk");
-                }
-                identities.put(path, identity);
-            }
+    /** An identity file, and the inode of its directory. */
+    record Found(ChunkIdentity identity, Inode directory) {
+        boolean isSameChunk(final Found other) {
+            return identity.chunk() == other.identity.chunk()
+                    && identity.clusterId().equals(other.identity.clusterId());
         }
-        return identities;
+    }
+
+    /** Reads the identity files concurrently. Omits those that are absent, unreadable or not read in time. */
+    Map<Path, Found> identities(final List<Path> paths) {
+        final Map<Path, Supplier<Reading<Optional<Found>>>> reads = new LinkedHashMap<>();
+        paths.forEach(path -> reads.put(path, probe.begin("identity at " + path, () -> read(path))));
+        final Map<Path, Found> found = new LinkedHashMap<>();
+        reads.forEach((path, read) -> read.get().orElse(Optional.empty()).ifPresent(one -> found.put(path, one)));
+        return found;
+    }
+
+    private static Optional<Found> read(final Path path) {
+        try {
+            final ChunkIdentity identity = ChunkIdentity.read(path);
+            return identity == null ? Optional.empty() : Optional.of(new Found(identity, FileStatus.of(path)));
+        } catch (final IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Keeps one path for each chunk: the one where it was served, or else the first path of a single directory. Of two
+     * unknown copies it keeps neither, because either may be outdated.
+     */
+    private static Map<Path, ChunkIdentity> originals(final Map<Path, Found> found, final AgentState before) {
+        final Map<Path, ChunkIdentity> originals = new LinkedHashMap<>();
+        found.forEach((path, one) -> {
+            final Map<Path, Found> twins = new LinkedHashMap<>(found);
+            twins.values().removeIf(other -> !other.isSameChunk(one));
+            final boolean isOneDirectory =
+                    twins.values().stream().allMatch(other -> other.directory().isSameFile(one.directory()));
+            final Optional<Path> original = before.sites().stream()
+                    .filter(site -> site.chunk() == one.identity().chunk() && twins.containsKey(site.directory()))
+                    .map(ChunkSite::directory)
+                    .findFirst()
+                    .or(() -> twins.keySet().stream().findFirst().filter(_ -> isOneDirectory));
+            if (original.equals(Optional.of(path))) {
+                originals.put(path, one.identity());
+            } else if (!isOneDirectory) {
+                LOGGER.warn(
+                        "{} is not served: {} all identify as chunk {}; configure only the one with the current data, and reload",
+                        path,
+                        twins.keySet(),
+                        one.identity().chunk());
+            }
+        });
+        return originals;
     }
 
     /**
@@ -144,15 +206,11 @@ final class SitePlanner {
                 .orElse(null);
     }
 
-    private static void create(final Path directory) {
-        try {
-            Files.createDirectories(directory);
-        } catch (final IOException e) {
-            throw new AgentException(
-                    "the chunk directory " + directory + " cannot be created (" + e
-                            + "); choose another, or make its parent writable",
-                    e);
-        }
+    private boolean create(final Path directory) {
+        final Supplier<Boolean> call = () -> directory.toFile().mkdirs() || Files.isDirectory(directory);
+        return directory.startsWith(dataDirectory)
+                ? call.get()
+                : probe.ask("mkdir " + directory, call).orElse(false);
     }
 
     /**
@@ -177,21 +235,15 @@ final class SitePlanner {
             final int port = nextPort(taken, firstPort, offset);
             offset = port - firstPort + 1;
             final Path directory = best.parentDirectory().resolve("chunk-" + port);
-            try {
-                Files.createDirectories(directory);
+            if (create(directory)) {
                 sites.add(new ChunkSite(port, directory, 0));
                 taken.add(port);
                 counts.merge(best.identity(), 1, Integer::sum);
-            } catch (final IOException notOurs) {
+            } else {
                 candidates.remove(best.identity());
             }
         }
         return sites;
-    }
-
-    /** Returns a key that identifies a file system: its device number, or else its mount point. */
-    static String identity(final FileSystemReport report) {
-        return report.deviceNumber().isBlank() ? report.mountPoint().toString() : report.deviceNumber();
     }
 
     private Map<String, Candidate> candidates() {
@@ -202,7 +254,9 @@ final class SitePlanner {
                     && !report.readOnly()
                     && SYSTEM_DIRECTORIES.stream().noneMatch(report.mountPoint()::startsWith)
                     && available(report) >= MIN_AVAILABLE_BYTES;
-            if (isUsable && Files.isWritable(report.mountPoint())) {
+            if (isUsable
+                    && probe.ask("access " + report.mountPoint(), () -> Files.isWritable(report.mountPoint()))
+                            .orElse(false)) {
                 add(found, report, report.mountPoint().resolve("stowage-chunks"));
             }
         }

@@ -22,7 +22,8 @@ class AgentStateTest {
                         new ChunkSite(10201, Path.of("/data/a \"b\""), 1L << 40, 17, "/data"),
                         new ChunkSite(10202, Path.of("/data/b"), 0)),
                 1_800_000_000_000L,
-                List.of(10203));
+                List.of(10203),
+                "n7");
 
         state.save(directory);
         state.save(directory);

@@ -1,12 +1,14 @@
 package io.stowage.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.agent.ChunkDisks.Presence;
 import io.stowage.client.chunk.ChunkIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,19 +21,59 @@ class ChunkDisksTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private final ChunkDisks disks = new ChunkDisks(LongTimeoutProbe.ofFileSystems(), IP);
+    private final ChunkDisks disks = new ChunkDisks(ChunkDisks.FSTAB, IP);
     private ChunkSite site = new ChunkSite(10201, directory, 0);
 
     @BeforeEach
     void mark() throws IOException {
-        site = disks.writeIdentity(new ChunkSite(10201, directory.toRealPath(), 5), IDENTITY);
+        disks.writeIdentity(new ChunkSite(10201, directory.toRealPath(), 5), IDENTITY);
+        site = new ChunkSite(10201, directory.toRealPath(), 5, 17, "/");
     }
 
     @Test
-    void shouldRecogniseAMarkedDisk() {
+    void shouldRecogniseAMarkedDisk() throws IOException {
         assertThat(disks.check(site)).isEqualTo(new ChunkDisks.CheckResult(Presence.PRESENT, IDENTITY, ""));
-        assertThat(site.chunk()).isEqualTo(17);
-        assertThat(site.mountPoint()).isNotEmpty();
+    }
+
+    @Test
+    void shouldCreateANewDirectoryOnlyIfFstabListsNoMissingDiskForIt() throws IOException {
+        final Path root = site.directory();
+        final Path mountPoint = Files.createDirectory(root.resolve("disk 1"));
+        final Path link = Files.createSymbolicLink(root.resolve("link"), mountPoint);
+        final ChunkDisks withFstab = new ChunkDisks(
+                Files.writeString(
+                        root.resolve("fstab"),
+                        "#/dev/a " + root + "/plain xfs\r\n\r\n  UUID=1\t" + root
+                                + "/disk\\0401/ xfs nofail 0 0\r\n/dev/b none swap\n/dev/c / ext4"),
+                IP);
+
+        for (final Path path : List.of(mountPoint, mountPoint.resolve("chunk"), link.resolve("a/b"))) {
+            assertThat(withFstab.check(new ChunkSite(10202, path, 0)).text())
+                    .isEqualTo("nothing is mounted at " + mountPoint);
+        }
+        assertThat(mountPoint).isEmptyDirectory();
+        assertThat(withFstab
+                        .check(new ChunkSite(10202, root.resolve("plain"), 0))
+                        .presence())
+                .isEqualTo(Presence.PRESENT);
+        assertThat(root.resolve("plain")).isDirectory();
+    }
+
+    @Test
+    void shouldReportADirectoryThatCannotBeCreated() throws IOException {
+        final Path below = Files.createFile(directory.resolve("file")).resolve("below");
+
+        assertThat(disks.check(new ChunkSite(10202, below, 0)).text())
+                .startsWith("cannot create the directory " + below);
+    }
+
+    @Test
+    void shouldNotOverwriteTheIdentityOfAnotherDisk() throws IOException {
+        final ChunkIdentity other = new ChunkIdentity(new UUID(1, 2), 18, IP, 10202);
+        other.write(site.directory());
+
+        assertThatThrownBy(() -> disks.writeIdentity(site, IDENTITY)).isInstanceOf(IOException.class);
+        assertThat(ChunkIdentity.read(site.directory())).isEqualTo(other);
     }
 
     @Test
@@ -97,9 +139,6 @@ class ChunkDisksTest {
     void shouldRejectADamagedIdentityFile() throws IOException {
         Files.writeString(site.directory().resolve(ChunkIdentity.FILE), "cluster=\nchunk=17\n");
 
-        final ChunkDisks.CheckResult result = disks.check(site);
-
-        assertThat(result.presence()).isEqualTo(Presence.UNKNOWN);
-        assertThat(result.text()).contains("does not identify a chunk ");
+        assertThatThrownBy(() -> disks.check(site)).hasMessageContaining("does not identify a chunk ");
     }
 }

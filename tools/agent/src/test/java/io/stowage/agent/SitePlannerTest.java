@@ -43,7 +43,6 @@ class SitePlannerTest {
 
         // then
         assertThat(sites).containsExactly(b, new ChunkSite(10203, directory.resolve("c"), 0));
-        assertThat(directory.resolve("c")).isDirectory();
     }
 
     @Test
@@ -57,8 +56,8 @@ class SitePlannerTest {
         assertThat(sites).extracting(ChunkSite::tier).containsExactly(Tier.CAPACITY, Tier.PERFORMANCE);
         node().with(sites).save(directory);
         assertThat(AgentState.load(directory).sites()).isEqualTo(sites);
-        assertThatThrownBy(() -> new NamedDirectories(fast, slowOnly).sites(planner, node(slow), 10201))
-                .hasMessageContaining("is registered as a chunk of the CAPACITY tier");
+        assertThat(new NamedDirectories(fast, slowOnly).sites(planner, node(slow), 10201))
+                .contains(slow);
         assertThatThrownBy(() -> new NamedDirectories(List.of(), fast).sites(planner, node(slow), 10201))
                 .hasMessageContaining("would no longer be served");
         assertThatThrownBy(() -> new NamedDirectories(fast, fast)).hasMessageContaining("is named for both tiers");
@@ -100,13 +99,14 @@ class SitePlannerTest {
     }
 
     @Test
-    void shouldRefuseADirectoryThatCannotBeMade() throws IOException {
-        final Path file = Files.createFile(directory.resolve("file"));
+    void shouldExpectTheMissingDiskAtTheMountPointThatAShiftLeftEmpty() throws IOException {
+        final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5, 1, "/a");
+        final ChunkSite b = new ChunkSite(10202, directory.resolve("b"), 6, 2, "/b");
+        writeIdentity(2, IP, 10202, "a");
 
-        assertThatThrownBy(() -> planner.named(List.of(file.resolve("below")), node(), 10201))
-                .isInstanceOf(AgentException.class)
-                .hasMessageStartingWith("the chunk directory " + file.resolve("below") + " cannot be created (")
-                .hasMessageEndingWith("); choose another, or make its parent writable");
+        assertThat(planner.named(List.of(a.directory(), b.directory()), node(a, b), 10201))
+                .containsExactly(
+                        new ChunkSite(10202, a.directory(), 6, 2, ""), new ChunkSite(10201, b.directory(), 5, 1, "/b"));
     }
 
     @Test
@@ -152,15 +152,16 @@ class SitePlannerTest {
     }
 
     @Test
-    void shouldRefuseACopiedDisk() throws IOException {
+    void shouldServeOnlyTheKnownOneOfTwoCopies() throws IOException {
         writeIdentity(1, IP, 10201, "a");
         writeIdentity(1, IP, 10201, "b");
 
-        assertThatThrownBy(() -> planner.named(List.of(directory.resolve("a"), directory.resolve("b")), node(), 10201))
-                .isInstanceOf(AgentException.class)
-                .hasMessage(directory.resolve("a") + " and " + directory.resolve("b")
-                        + " both identify as chunk 1: one is a copy of the other; omit the copy, or empty it to create"
-                        + " a new chunk");
+        final ChunkSite known = new ChunkSite(10201, directory.resolve("b"), 5, 1, "/");
+        final List<Path> paths = List.of(directory.resolve("a"), known.directory());
+
+        assertThat(planner.named(paths, node(known), 10201))
+                .containsExactly(new ChunkSite(10202, paths.getFirst(), 0), known);
+        assertThat(planner.named(paths, node(), 10201)).allMatch(site -> site.isNew() && site.port() != 10201);
     }
 
     @Test

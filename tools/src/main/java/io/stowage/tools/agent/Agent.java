@@ -52,6 +52,7 @@ public final class Agent implements Runnable {
         final Path directory = connect.directory().ofServerOrMember();
         final Hangup hangup = Hangup.listen();
         final Settings settings = settings(directory);
+        final Runnable flushLog = Logs.inBackground();
         try (Running running = Running.until(seconds, spec.commandLine());
                 ReadinessReporter readiness = ReadinessReporter.start()) {
             runConnected(directory, settings, hangup, running, readiness);
@@ -64,6 +65,8 @@ public final class Agent implements Runnable {
                     running.sleep(RECONNECT_INTERVAL_NS);
                 }
             }
+        } finally {
+            flushLog.run();
         }
     }
 

@@ -6,16 +6,24 @@ import io.stowage.agent.NodeAgent;
 import io.stowage.codecs.Role;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
+import io.stowage.probe.FileSystemProbe;
+import io.stowage.probe.KernelRoots;
 import io.stowage.server.config.Key;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin with the options for registering a node and its chunks. */
 public final class AgentOptions {
+    private static final long SECRET_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     @Option(names = "--chunks", paramLabel = "N", description = "Chunks on this machine. Default: 3.")
     private @Nullable Integer chunks;
 
@@ -63,6 +71,12 @@ public final class AgentOptions {
 
     /** Starts an agent with these options applied over the configuration. */
     public NodeAgent start(final Settings configuration, final Path directory, final ServerConnection connection) {
+        // Each new session rereads the secrets file. If its disk hangs, the last secret is used.
+        final FileSystemProbe files = new FileSystemProbe(KernelRoots.live(), SECRET_LIMIT_NS);
+        final AtomicReference<byte[]> last = new AtomicReference<>(connection.secret(Role.CHUNK));
+        final Supplier<byte[]> secret =
+                () -> files.ask("secrets", () -> last.updateAndGet(_ -> connection.secret(Role.CHUNK)))
+                        .orElse(Objects.requireNonNull(last.get()));
         return NodeAgent.start(
                 over(configuration),
                 directory,
@@ -70,7 +84,7 @@ public final class AgentOptions {
                         connection.serverName(),
                         connection.isToThisMachine(),
                         connection::chunkChannels,
-                        () -> connection.newSession(Role.CHUNK)));
+                        () -> connection.newSession(Role.CHUNK).secretSupplier(secret)));
     }
 
     AgentSettings over(final Settings configuration) {
@@ -98,7 +112,8 @@ public final class AgentOptions {
                 chunks != null,
                 directories(chunkDirectories, settings, Key.AGENT_CHUNK_DIRECTORIES),
                 directories(performanceDirectories, settings, Key.AGENT_PERFORMANCE_DIRECTORIES),
-                !chunkDirectories.isEmpty());
+                !chunkDirectories.isEmpty(),
+                settings.isTrue(Key.AGENT_WRITE_PROBE));
     }
 
     private static List<Path> directories(final List<Path> given, final Settings settings, final Key key) {

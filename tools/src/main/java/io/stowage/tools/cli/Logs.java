@@ -1,5 +1,6 @@
 package io.stowage.tools.cli;
 
+import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * a live view. It is registered with Logback as a service, so that no configuration file has to be parsed at startup.
  */
 public final class Logs extends ContextAwareBase implements Configurator {
+    private static final int QUEUED_LINES = 4_096;
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %logger{0} - %msg%n%ex{short}";
 
     /** Instantiated by Logback. */
@@ -36,6 +38,23 @@ public final class Logs extends ContextAwareBase implements Configurator {
         final ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setTarget("System.err");
         start(console);
+    }
+
+    /** Moves the writing of log output to another thread. Lines are dropped while it is blocked. Run the result to flush and end the output. */
+    public static Runnable inBackground() {
+        final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        final Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+        final AsyncAppender queue = new AsyncAppender();
+        queue.setContext(context);
+        queue.setNeverBlock(true);
+        queue.setQueueSize(QUEUED_LINES);
+        root.iteratorForAppenders().forEachRemaining(appender -> {
+            queue.addAppender(appender);
+            root.detachAppender(appender);
+        });
+        queue.start();
+        root.addAppender(queue);
+        return queue::stop;
     }
 
     /** Discards all further log output. */

@@ -50,7 +50,9 @@ final class FirstStart {
         }
         long smallest = Long.MAX_VALUE;
         for (final ChunkAgent chunk : agent.chunks()) {
-            smallest = Math.min(smallest, chunk.site().capacityBytes());
+            if (!chunk.isGone()) {
+                smallest = Math.min(smallest, chunk.site().capacityBytes());
+            }
         }
         final long fitting = Long.highestOneBit(Math.max(SMALLEST_EXTENT, smallest / EXTENTS_PER_CHUNK));
         if (fitting < LARGEST_EXTENT) {

@@ -99,6 +99,7 @@ final class SdkJar {
                 }
             }
         }
+        jar.pending.add("io/stowage/agent/ChunkDirectory");
         while (!jar.pending.isEmpty()) {
             jar.add(jar.pending.remove());
         }

@@ -148,6 +148,11 @@ public final class ServerConnection implements AutoCloseable {
         }
     }
 
+    /** Returns the role's current secret, which may be read from a file; empty if there is none. */
+    public byte[] secret(final Role role) {
+        return secrets.of(role);
+    }
+
     /** Returns whether a secret for the role is available. */
     public boolean hasSecret(final Role role) {
         return secrets.of(role).length > 0;

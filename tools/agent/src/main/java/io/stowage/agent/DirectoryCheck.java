@@ -1,0 +1,102 @@
+package io.stowage.agent;
+
+import io.stowage.agent.ChunkDisks.Presence;
+import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.codecs.DiskFault;
+import io.stowage.probe.FileStatus;
+import io.stowage.probe.FileSystemKind;
+import io.stowage.probe.FileSystemReport;
+import io.stowage.probe.FileSystemSpace;
+import io.stowage.probe.linux.Statx.Inode;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of the quick check that precedes each measurement: which disk is in the directory, and its free space.
+ *
+ * @param disk null if the directory is missing or unreadable.
+ */
+record DirectoryCheck(
+        Presence presence,
+        @Nullable ChunkIdentity identity,
+        Fault fault,
+        @Nullable Disk disk) {
+    static final DirectoryCheck PENDING = failed(Fault.NONE);
+
+    /** File systems refuse writes slightly before their free space is 0. */
+    private static final long MIN_AVAILABLE_BYTES = 1L << 20;
+
+    /** Reading the mount table costs more than the rest of a check. */
+    private static final long MOUNT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
+
+    /** A directory's inode and file system. {@code mount} was read at {@code mountReadNs}. */
+    record Disk(Inode root, FileSystemReport mount, long mountReadNs, FileSystemSpace space, boolean hasThin) {
+        boolean isAt(final Inode other) {
+            return root.isSameFile(other) && root.isSameMount(other);
+        }
+    }
+
+    static DirectoryCheck failed(final Fault fault) {
+        return new DirectoryCheck(Presence.UNKNOWN, null, fault, null);
+    }
+
+    /** Checks the directory again. Blocks if the disk hangs. */
+    DirectoryCheck next(final ChunkDisks disks, final ChunkSite site) throws IOException {
+        final Path directory = site.directory();
+        final ChunkDisks.CheckResult found;
+        try {
+            found = disks.check(site);
+        } catch (final AccessDeniedException denied) {
+            // The directory that was identified before is still the same, whoever owns it now.
+            final Disk now = measure(directory);
+            if (presence != Presence.PRESENT || disk == null || !disk.isAt(now.root())) {
+                throw denied;
+            }
+            return new DirectoryCheck(
+                    presence, identity, faultOf(now, directory).or(Fault.of(denied, "reading " + directory)), now);
+        }
+        if (found.presence() != Presence.PRESENT) {
+            return new DirectoryCheck(
+                    found.presence(),
+                    found.identity(),
+                    new Fault(DiskFault.UNUSABLE, found.text()),
+                    found.identity() == null ? null : measure(directory));
+        }
+        final Disk now = measure(directory);
+        if ((disk == null || !disk.isAt(now.root())) && disks.check(site).presence() != Presence.PRESENT) {
+            // The disk was unmounted during this check, so the figures are another disk's.
+            return next(disks, site);
+        }
+        return new DirectoryCheck(Presence.PRESENT, found.identity(), faultOf(now, directory), now);
+    }
+
+    private Disk measure(final Path directory) throws IOException {
+        final FileSystemSpace space = ChunkDisks.FILE_SYSTEMS.space(directory);
+        final boolean hasThin = Files.isDirectory(directory.resolve(DirectoryScanner.THIN));
+        final Inode root = FileStatus.of(directory);
+        final long nowNs = System.nanoTime();
+        return disk != null && disk.isAt(root) && nowNs - disk.mountReadNs() < MOUNT_INTERVAL_NS
+                ? new Disk(root, disk.mount(), disk.mountReadNs(), space, hasThin)
+                : new Disk(root, ChunkDisks.FILE_SYSTEMS.read(directory), nowNs, space, hasThin);
+    }
+
+    /** Returns a fault that affects every user, and that is evident without a write. */
+    private static Fault faultOf(final Disk disk, final Path directory) throws IOException {
+        if (ChunkDisks.FILE_SYSTEMS.isReadOnlyEverywhere(disk.mount())) {
+            return new Fault(DiskFault.READ_ONLY, "read-only file system at " + directory);
+        } else if (disk.root().immutable()) {
+            return new Fault(DiskFault.READ_ONLY, "the immutable attribute (chattr +i) is set on " + directory);
+        } else if (disk.space().availableBytes() < MIN_AVAILABLE_BYTES) {
+            return new Fault(DiskFault.NO_SPACE, "no free space at " + directory);
+        } else if (disk.space().fileCount() > 0
+                && disk.space().freeFileCount() == 0
+                && disk.mount().kind() != FileSystemKind.REMOTE) {
+            return new Fault(DiskFault.NO_SPACE, "no free inodes at " + directory);
+        }
+        return Fault.NONE;
+    }
+}
