@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
             ReplayCommand.class,
             MemoryCommand.class,
             SnapshotCommand.class,
+            AgentCommand.class,
             FleetCommand.class,
             ClusterCommand.class,
             FailoverCommand.class,
