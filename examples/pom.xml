@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
+      <artifactId>stowage-agent</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
       <artifactId>stowage-sqlite</artifactId>
     </dependency>
     <dependency>

@@ -1,28 +1,21 @@
 package io.stowage.examples;
 
+import io.stowage.agent.ChunkDirectory;
 import io.stowage.client.ChunkClient;
 import io.stowage.client.ResultText;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
-import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkListener;
-import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
-import io.stowage.codecs.Priority;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.Tier;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
@@ -31,33 +24,19 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
  * connects by datagrams, so it needs no media driver.
  */
 public final class ChunkDaemon implements ChunkListener, AutoCloseable {
-    /**
-     * The reported capacity is rounded down to this step, so that it does not change whenever another program writes to
-     * the disk.
-     */
-    private static final long CAPACITY_STEP_BYTES = 64L << 20;
-
-    /**
-     * The block size to which a thin segment's usage is rounded up. It must match the cluster's
-     * {@code THIN_BLOCK_BYTES} setting.
-     */
-    private static final long THIN_BLOCK_BYTES = 256L << 10;
-
-    private final Path directory;
+    private final ChunkDirectory disk;
     private final ChunkClient client;
-    private long capacityBytes;
-    private boolean isDiskPresent = true;
     private Health health = Health.INITIALIZING;
 
-    ChunkDaemon(final SessionContext session, final Path directory, final String ip, final int port) {
-        this.directory = directory;
+    ChunkDaemon(final SessionContext session, final Path directory, final String ip, final int port)
+            throws IOException {
+        disk = new ChunkDirectory(directory).awaitDisk();
         // With a stable name, the server recognises the node after its address changes.
         final String node = System.getProperty("node", "node-" + ip);
         client = ChunkClient.connect(new ChunkClient.Context()
                 .session(session)
                 .registration(ChunkRegistration.of(node, ip, port).withLocation("zone-1", "rack-1"))
                 .directory(directory)
-                .probe(this::measure)
                 .listener(this));
     }
 
@@ -77,10 +56,10 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
                 ChunkDaemon daemon =
                         new ChunkDaemon(session(args), Path.of(args[1]), args[2], Integer.parseInt(args[3]))) {
             final SleepingMillisIdleStrategy idle = new SleepingMillisIdleStrategy(10);
-            while (isRunning.get() && daemon.isDiskPresent && daemon.client.state() != ChunkState.STOPPED) {
-                idle.idle(daemon.client.poll());
+            while (isRunning.get() && !daemon.client.isDiskGoneTold() && daemon.client.state() != ChunkState.STOPPED) {
+                idle.idle(daemon.disk.poll(daemon.client) + daemon.client.poll());
             }
-        } catch (final StowageException failure) {
+        } catch (final StowageException | IOException failure) {
             System.err.println(failure.getMessage());
             System.exit(1);
         }
@@ -92,43 +71,6 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
                 .incarnation(System.currentTimeMillis())
                 .errorHandler(error -> System.err.println(error.getMessage()));
         return args.length > 4 ? session.secretsFile(Path.of(args[4])) : session;
-    }
-
-    /**
-     * Measures capacity and thin usage. Runs before each keepalive, so it must be quick; see {@code startMeasurement}
-     * for a daemon with many files.
-     */
-    private void measure(final ChunkMeasurement measurement) {
-        try {
-            if (!Files.exists(directory.resolve(ChunkIdentity.FILE))) {
-                // The disk was replaced or removed, so exit. Without keepalives the chunk becomes LOST and its segments
-                // are rebuilt.
-                isDiskPresent = false;
-                throw new NoSuchFileException("the disk of chunk " + client.chunk() + " is gone");
-            }
-            final long maxBytes = Files.getFileStore(directory).getUsableSpace() + usedBytes(directory, 1);
-            capacityBytes = maxBytes / CAPACITY_STEP_BYTES * CAPACITY_STEP_BYTES;
-            final long thinBytes = usedBytes(directory.resolve("thin"), THIN_BLOCK_BYTES);
-            measurement.capacity(Tier.CAPACITY, capacityBytes).thinUsed(Tier.CAPACITY, Priority.NORMAL, thinBytes);
-        } catch (final IOException | UncheckedIOException failure) {
-            // Report all capacity as failed: the chunk gets no new segments, and its existing ones still count.
-            System.err.println("cannot measure " + directory + ": " + failure.getMessage());
-            measurement
-                    .capacity(Tier.CAPACITY, capacityBytes)
-                    .failed(Tier.CAPACITY, capacityBytes)
-                    .warning(true);
-        }
-    }
-
-    private static long usedBytes(final Path directory, final long blockBytes) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return 0;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile)
-                    .mapToLong(file -> (file.toFile().length() + blockBytes - 1) / blockBytes * blockBytes)
-                    .sum();
-        }
     }
 
     @Override
@@ -158,5 +100,6 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
     @Override
     public void close() {
         client.close();
+        disk.close();
     }
 }

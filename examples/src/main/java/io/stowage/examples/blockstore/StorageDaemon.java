@@ -2,16 +2,13 @@ package io.stowage.examples.blockstore;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.stowage.agent.ChunkDirectory;
 import io.stowage.client.ChunkClient;
 import io.stowage.client.StowageException;
-import io.stowage.client.chunk.ChunkIdentity;
-import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
-import io.stowage.codecs.Priority;
 import io.stowage.codecs.Tier;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,8 +39,7 @@ public final class StorageDaemon implements AutoCloseable {
     private final Path directory;
     private final SegmentFiles capacityFiles;
     private final SegmentFiles fastFiles;
-    private final long capacityBytes;
-    private final long fastBytes;
+    private final ChunkDirectory disk;
     private final int chunk;
     private final ChunkClient client;
     private final HttpServer http;
@@ -52,18 +48,20 @@ public final class StorageDaemon implements AutoCloseable {
     private final Map<String, Long> copies = new HashMap<>();
 
     StorageDaemon(final String fastSize, final String... args) throws IOException {
-        directory = Files.createDirectories(Path.of(args[2]));
+        directory = Path.of(args[2]);
         capacityFiles = new SegmentFiles(directory);
         fastFiles = new SegmentFiles(directory.resolve("fast"));
-        capacityBytes = Volume.parseSize(args[3]);
-        fastBytes = fastSize.isEmpty() ? 0 : Volume.parseSize(fastSize);
+        disk = new ChunkDirectory(directory).offer(Tier.CAPACITY, Volume.parseSize(args[3]), capacityFiles::thinBytes);
+        if (!fastSize.isEmpty()) {
+            disk.offer(Tier.PERFORMANCE, Volume.parseSize(fastSize), fastFiles::thinBytes);
+        }
+        disk.awaitDisk();
         final int port = Integer.parseInt(args[6]);
         final String rack = args.length > 7 ? args[7] : "rack-1";
         client = ChunkClient.connect(new ChunkClient.Context()
                 .session(Sessions.to(args[0], args[1]))
                 .registration(ChunkRegistration.of(args[4], args[5], port).withLocation("zone-1", rack))
-                .directory(directory)
-                .probe(this::measure));
+                .directory(directory));
         chunk = client.chunk();
         http = Http.serve(args[5], port, this::handle);
         System.out.println("chunk " + chunk + " serves " + directory);
@@ -89,9 +87,7 @@ public final class StorageDaemon implements AutoCloseable {
 
     void keepAlive() throws InterruptedException {
         while (client.state() != ChunkState.STOPPED && !client.isDiskGoneTold()) {
-            if (!Files.exists(directory.resolve(ChunkIdentity.FILE))) {
-                client.diskGone(directory + " has lost its files");
-            }
+            disk.poll(client);
             client.poll();
             Thread.sleep(50);
         }
@@ -102,17 +98,7 @@ public final class StorageDaemon implements AutoCloseable {
     public void close() {
         http.stop(0);
         client.close();
-    }
-
-    private void measure(final ChunkMeasurement measurement) {
-        measurement
-                .capacity(Tier.CAPACITY, capacityBytes)
-                .thinUsed(Tier.CAPACITY, Priority.NORMAL, capacityFiles.thinBytes());
-        if (fastBytes > 0) {
-            measurement
-                    .capacity(Tier.PERFORMANCE, fastBytes)
-                    .thinUsed(Tier.PERFORMANCE, Priority.NORMAL, fastFiles.thinBytes());
-        }
+        disk.close();
     }
 
     private synchronized byte[] handle(final HttpExchange request) throws IOException {
