@@ -263,6 +263,7 @@
       <validValue name="REFUSED" description="The server refuses the space; refused sinks and pins are in ReportSpread instead">3</validValue>
       <validValue name="SPREAD" description="The conversion would lower the spread">4</validValue>
       <validValue name="UNKNOWN_LOCATION" description="The attached node or preferred zone does not exist, or has no chunk">5</validValue>
+      <validValue name="REDUNDANCY" sinceVersion="6" description="It does not apply the changed replica count or erasure code to existing extents">6</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk receives no new segments">
       <validValue name="NONE" description="Not isolated">0</validValue>

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A planned change of an extent's tier or space class, with its reason. It is valid only for the layout that it was
+ * A planned change of an extent's tier, space class or replica count, with its reason. It is valid only for the layout that it was
  * made for.
  *
  * @param from the extent's present kind.
@@ -55,7 +55,10 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         /** Pins or unpins the extent by changing the priority of its space class; no segment moves. */
         RECLASSIFY(null, Purpose.RECLASSIFY),
         /** Makes the segments thin-provisioned without moving them. */
-        THIN(null, null);
+        THIN(null, null),
+/** Adds a stale replica, which a repair then fills. */
+ADD_REPLICA(null, Purpose.NEW),
+DROP_REPLICA(null, null);
 
         /** The concurrency quota that this step counts against; null if there is none. */
         final @Nullable CommandKind quota;
@@ -128,7 +131,18 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         return blocked.isMove() || other.segments() - other.needed() >= blocked.redundancyLeft();
     }
 
-    boolean isRepair() {
+    /** Returns the step towards the policy's replica count, or null if that is met or either kind is an erasure code. */
+static @Nullable ConversionPlan resize(final Extent extent, final ExtentPolicy policy, final int pool) {
+    final ExtentKind kind = extent.kind();
+    final ExtentKind wanted = policy.kindIn(kind.tier());
+    if (wanted == null || wanted.dataShards() + kind.dataShards() > 0 || wanted.segments() == kind.segments()) { return null; }
+    final int change = Integer.signum(wanted.segments() - kind.segments());
+    return new ConversionPlan(Cause.POLICY, change > 0 ? Step.ADD_REPLICA : Step.DROP_REPLICA, kind, extent.segments(), kind.withSegments(kind.segments() + change), pool);
+}
+
+boolean isResize() { return step == Step.ADD_REPLICA || step == Step.DROP_REPLICA; }
+
+boolean isRepair() {
         return cause == Cause.REBUILD || cause == Cause.DRAIN;
     }
 
@@ -140,8 +154,10 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         return from.tier() == target.tier();
     }
 
-    boolean pins() {
-        return step != Step.THIN && ExtentPolicy.of(target).isPinned();
+    boolean writesSegments() { return !isInPlace() || step == Step.ADD_REPLICA; }
+
+boolean pins() {
+        return step != Step.THIN && !isResize() && ExtentPolicy.of(target).isPinned();
     }
 
     boolean matches(final @Nullable Extent extent) {

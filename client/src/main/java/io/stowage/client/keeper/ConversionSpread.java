@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import java.util.Collections;
+import org.agrona.collections.Hashing;
 import io.stowage.client.space.ChunkListing;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedDecoder;
@@ -71,7 +73,19 @@ final class ConversionSpread implements ChunkListing.Listener {
                                 isWorthWaitingFor(other, plan) && improves(other, after, level, preferredZone)));
     }
 
-    private List<Position> lookUp(final List<Integer> ids) {
+    /** Returns the chunk whose replica an extent can best spare: a failing one, else the one that adds least to its spread and locality. */
+int surplus(final Extent extent, final ExtentPolicy policy) {
+    final List<Position> layout = lookUp(extent.currentChunks());
+    Comparator<Position> order = Comparator.comparing(each -> !chunks.mayOwnLeases(each.chunk));
+    for (final int level : IntStream.rangeClosed(0, ZONE).toArray()) {
+        order = order.thenComparingInt(each -> count(layout, level, each.domain(level)));
+    }
+    return Collections.max(layout, order.thenComparing(each -> !chunks.isOn(each.chunk, policy.attachedNode()))
+        .thenComparing(each -> each.domain(ZONE) != policy.preferredZone())
+        .thenComparingInt(each -> Hashing.hash(31 * extent.id() + each.chunk))).chunk;
+}
+
+private List<Position> lookUp(final List<Integer> ids) {
         return ids.stream().map(positions::get).filter(Objects::nonNull).toList();
     }
 

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts extents to another tier or space class by executing {@link ConversionPlan}s. The extent and its policy are
+ * Converts extents to another tier, space class or replica count by executing {@link ConversionPlan}s. The extent and its policy are
  * looked up again before each step.
  *
  * <pre>
@@ -84,6 +84,7 @@ final class Conversions {
     private final ConversionRetries retries;
     private final ConversionSlots slots;
     private final ConversionSpread spread;
+private final ReplicaCounts replicaCounts;
     private final ReserveRequest request = new ReserveRequest();
     private final Map<Long, ConversionJob> jobs = new LinkedHashMap<>();
     private final Map<Long, ConversionJob> inFlight = new HashMap<>();
@@ -106,6 +107,7 @@ final class Conversions {
         chunks = components.chunks();
         slots = new ConversionSlots(chunks::mayOwnLeases);
         spread = new ConversionSpread(chunks);
+replicaCounts = new ReplicaCounts(components, spread);
     }
 
     void attach(final ExtentProtocol protocol) {
@@ -208,7 +210,7 @@ final class Conversions {
         try {
             return switch (job.state) {
                 case WAITING -> start(protocol, job, isRebuilding);
-                case REQUESTED -> false;
+                case REQUESTED, SAVING -> false;
                 case REFUSED -> end(protocol, job, false);
                 case RESERVED -> begin(protocol, job);
                 case RUNNING -> {
@@ -244,7 +246,7 @@ final class Conversions {
         if (extent == null || !retries.admit(job.extent, plan, nowNs)) {
             return end(protocol, job, false);
         }
-        final boolean yields = isRebuilding && !plan.isInPlace() && !planner.isUrgent(plan);
+        final boolean yields = isRebuilding && plan.writesSegments() && !planner.isUrgent(plan);
         if (yields || active - stalled >= components.settings().maxCopies) {
             return false;
         }
@@ -293,7 +295,7 @@ final class Conversions {
         final ConversionPlan plan = job.plan;
         final ExtentPolicy policy = components.policy(extent);
         job.preferredZone = policy.preferredZone();
-        Allocations.describe(request, plan.target(), purpose).pool(plan.pool()).preferZone(policy.preferredZone());
+        Allocations.describe(request, plan.isResize() ? plan.target().withSegments(1) : plan.target(), purpose).pool(plan.pool()).preferZone(policy.preferredZone());
         if (plan.isInPlace()) {
             plan.chunks().forEach(request::existing);
         } else if (retries.avoided(job.extent) != 0) {
@@ -301,8 +303,7 @@ final class Conversions {
         } else if (plan.target().dataShards() == 0 && retries.failures(job.extent) < MAX_LOCAL_FAILURES) {
             request.localNode(policy.attachedNode());
         }
-        if (!plan.isInPlace()) {
-            components.unusableChunks(job.extent).forEach(request::exclude);
+        if (plan.writesSegments()) { components.unusableChunks(job.extent).forEach(request::exclude);
         }
         final long correlationId = protocol.reserve(request, nowNs);
         if (correlationId > 0) {
@@ -376,7 +377,7 @@ final class Conversions {
         if (isTransient) {
             components.reports().request();
         }
-        if (backOff(job, PolicyObstacle.REFUSED, isTransient) && !isTransient && result != ResultCode.NO_SPACE) {
+        if (backOff(job, PolicyObstacle.REFUSED, isTransient) && !isTransient && result != ResultCode.NO_SPACE && !job.plan.isResize()) {
             components
                     .calls()
                     .reportError(new StowageException(
@@ -404,7 +405,8 @@ final class Conversions {
         if (extent == null || !job.destinations.stream().allMatch(chunks::containsOrRefresh)) {
             return end(protocol, job, false);
         }
-        if (lowersSpreadNeedlessly(job)) {
+        if (job.plan.isResize()) { return resize(protocol, job, extent); }
+if (lowersSpreadNeedlessly(job)) {
             // The urgency or the topology has changed since the space was granted.
             return end(protocol, job, false);
         }
@@ -455,7 +457,16 @@ final class Conversions {
         return true;
     }
 
-    private List<Chunk> lookUp(final List<Integer> ids) {
+    private boolean resize(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
+    final Extent after = replicaCounts.resize(protocol, job, extent);
+    if (after == null) { return end(protocol, job, false); }
+    job.state = State.SAVING;
+    replicaCounts.save(protocol, extent, after, job.version, nowNs, isStored -> end(protocol, job, isStored));
+    repairs.review(job.extent, nowNs);
+    return true;
+}
+
+private List<Chunk> lookUp(final List<Integer> ids) {
         return ids.stream().map(id -> Objects.requireNonNull(chunks.get(id))).toList();
     }
 

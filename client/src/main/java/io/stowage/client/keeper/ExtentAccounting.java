@@ -281,14 +281,14 @@ final class ExtentAccounting {
         }
     }
 
-    private void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
+    void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
         final ExtentKind kind = extent.kind();
         if (!segment.isVacant()) {
             protocol.removeSegments(version(extent.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
         }
     }
 
-    private void recordVersion(final long id, final long version) {
+    void recordVersion(final long id, final long version) {
         if (cachedIds == null || version != cachedVersion) {
             cachedIds = unreported.computeIfAbsent(version, ignored -> new IdSet());
             cachedVersion = version;

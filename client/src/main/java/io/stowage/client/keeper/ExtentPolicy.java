@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * both tiers, an extent sinks to CAPACITY when it is idle and is elevated to PERFORMANCE when it is in use. With one
  * kind, it is kept in that tier. With none, it keeps its current kind.
  *
- * <p>Within a tier, a new kind can only change an extent's priority or make it thin; its segments do not move.
+ * <p>Within a tier, a new kind can only change an extent's priority, make it thin, or
+ * {@link ExtentKeeper.Context#applyReplicaCounts change its replica count}; its segments do not move.
  *
  * @param attachedNode the id of the node that uses the volume and should have a replica; 0 for none. See
  *     {@link ExtentKeeper#location}.

@@ -224,7 +224,12 @@ final class Listings {
                     && disk(chunk).missing.remove(before.id()) == null
                     && after != null
                     && chunks.isAlive(chunk)) {
-                onStray(chunk, segment, sequence()).index = before.indexOf(chunk);
+                final Stray stray = onStray(chunk, segment, sequence());
+stray.index = before.indexOf(chunk);
+if (after.kind().tier() == before.kind().tier() && after.segments().size() < before.segments().size()) {
+    // No new copy vouches for the remaining replicas, so they must be listed before this one is deleted.
+    stray.foundAt = stray.sequence;
+}
             }
         }
         if (after != null) {

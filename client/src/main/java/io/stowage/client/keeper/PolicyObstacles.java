@@ -18,6 +18,7 @@ final class PolicyObstacles {
     private final LongHashSet needFeatureLevel = new LongHashSet();
     private final LongHashSet needConversions = new LongHashSet();
     private final LongHashSet needLocation = new LongHashSet();
+private final LongHashSet needRedundancy = new LongHashSet();
     private final Set<PolicyObstacle> warned = EnumSet.noneOf(PolicyObstacle.class);
     private @Nullable ExtentProtocol session;
 
@@ -77,7 +78,18 @@ final class PolicyObstacles {
         }
     }
 
-    /**
+    /** Updates whether an extent's policy has another replica count or erasure code that the keeper will not apply. */
+void reviewRedundancy(final long id, final @Nullable Extent extent, final ExtentPolicy policy) {
+    final ExtentKind wanted = extent == null ? null : policy.kindIn(extent.kind().tier());
+    final boolean isIgnored = extent != null && wanted != null
+        && (wanted.dataShards() != extent.kind().dataShards()
+            || (wanted.segments() != extent.kind().segments() && (wanted.dataShards() > 0 || !components.settings().appliesReplicaCounts)));
+    if (update(needRedundancy, id, isIgnored)) {
+        warn(PolicyObstacle.REDUNDANCY, id, "has another erasure code, which only a change of tier applies, or another replica count, which needs Context.applyReplicaCounts");
+    }
+}
+
+/**
      * Adds {@code id} to the set if {@code isMember}, and otherwise removes it. Returns true only if it was newly
      * added.
      */
@@ -108,7 +120,8 @@ final class PolicyObstacles {
                 case FEATURE_LEVEL -> isLevelTooLow() ? needFeatureLevel.size() : 0;
                 case NO_CONVERSIONS -> needConversions.size();
                 case UNKNOWN_LOCATION -> needLocation.size();
-                default -> retries.blockedBy(obstacle);
+                case REDUNDANCY -> needRedundancy.size();
+default -> retries.blockedBy(obstacle);
             };
             if (extents > 0) {
                 protocol.policyObstacle(obstacle, extents);

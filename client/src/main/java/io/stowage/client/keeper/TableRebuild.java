@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import java.util.SplittableRandom;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
@@ -146,7 +147,7 @@ public final class TableRebuild {
     public RebuildPlan plan(final SessionContext session, final BlockingQueries server) {
         final int sender = session.senderId();
         final Optional<EmRow> before = manager(server, sender);
-        final TableIdentity identity = nextIdentity(server, sender);
+        final TableIdentity identity = nextIdentity(server, sender, new SplittableRandom(session.nanoClock().nanoTime()).nextLong());
         final List<ChunkRow> chunks = server.chunks().stream()
                 .filter(chunk -> chunk.adminState() != AdminState.REMOVED)
                 .toList();
@@ -181,7 +182,7 @@ public final class TableRebuild {
     }
 
     /** Returns the direct successor of the recorded version, which the server refuses once any other keeper has run. */
-    private @Nullable TableIdentity nextIdentity(final BlockingQueries server, final int sender) {
+    private @Nullable TableIdentity nextIdentity(final BlockingQueries server, final int sender, final long random) {
         final TableIdentity own = table.loadTableIdentity();
         if (own == null) {
             return null;
@@ -195,7 +196,7 @@ public final class TableRebuild {
                     "table " + TableVersions.format(own.version()) + " is not a backup of extent manager " + sender
                             + ", and its deletion records could destroy data; use one that is, or an empty table");
         }
-        final long random = UUID.randomUUID().getLeastSignificantBits();
+        
         return new TableIdentity(
                 sender,
                 recorded.tableId() != 0 ? recorded.tableId() : (random >>> 1) | 1,

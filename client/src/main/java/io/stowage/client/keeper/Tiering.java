@@ -114,10 +114,11 @@ final class Tiering implements Conversions.Planner {
             candidates.remove(id);
         }
         final ConversionPlan plan = extent == null ? null : plan(extent, policy, pool);
-        obstacles.review(id, policy, maySink || plan != null);
+        obstacles.review(id, policy, maySink || (plan != null && !plan.isResize()));
+obstacles.reviewRedundancy(id, extent, policy);
         if (plan == null) {
             retries.forget(id);
-        } else if (components.disks().isTiered()) {
+        } else if (isPossible(plan)) {
             pools.add(pool);
             enqueue(id, plan, nowNs);
         }
@@ -153,8 +154,12 @@ final class Tiering implements Conversions.Planner {
         final boolean isDue = extent.kind().tier() == Tier.PERFORMANCE
                 ? candidates.isDue(extent.id(), modes.of(pool).drain(), nowNs)
                 : modes.of(pool).mayElevate() && history.isHot(extent.id(), nowNs);
-        return ConversionPlan.of(extent, policy, pool, isDue, repairs.blockedPlan(extent));
-    }
+        final ConversionPlan plan = ConversionPlan.of(extent, policy, pool, isDue, repairs.blockedPlan(extent));
+final ConversionPlan resize = components.settings().appliesReplicaCounts ? ConversionPlan.resize(extent, policy, pool) : null;
+return resize == null || (plan != null && isPossible(plan)) ? plan : resize;
+}
+
+private boolean isPossible(final ConversionPlan plan) { return plan.isResize() || components.disks().isTiered(); }
 
     /**
      * Restarts the pool's scan for extents to move down to the CAPACITY tier, because it skipped the least recently
@@ -220,8 +225,7 @@ final class Tiering implements Conversions.Planner {
         try {
             final Extent extent = components.accounting().extent(id);
             final ConversionPlan plan = extent == null ? null : plan(extent);
-            if (extent == null || plan == null) {
-                retries.forget(id);
+            if (extent == null || plan == null || !isPossible(plan)) { retries.forget(id);
             } else if (plan.lane().equals(lane)) {
                 return conversions.offer(extent, plan, nowNs);
             } else {

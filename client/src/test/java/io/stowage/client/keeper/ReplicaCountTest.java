@@ -1,0 +1,142 @@
+package io.stowage.client.keeper;
+
+import org.junit.jupiter.api.BeforeEach;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import io.stowage.sim.store.MemoryTable;
+import io.stowage.sim.store.MemoryDisks.Name;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.stowage.codecs.PolicyObstacle;
+import io.stowage.codecs.StopAnswer;
+import io.stowage.codecs.StopMode;
+import io.stowage.sim.store.Store;
+import org.junit.jupiter.api.Test;
+import io.stowage.codecs.TroubleKind;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+class ReplicaCountTest extends StoreFixture {
+    private ExtentPolicy policy = ExtentPolicy.NONE;
+    private int saves;
+    private boolean areSavesUncertain;
+
+    private final class Table extends MemoryTable {
+        @Override public MemoryTable emptyLikeThis() { return new Table(); }
+
+        @Override public ExtentPolicy policy(final Extent extent) { return policy; }
+
+        @Override public void save(final Extent extent) throws IOException {
+            final int turn = areSavesUncertain ? ++saves % 7 : 2;
+            if (turn != 0) { super.save(extent); }
+            if (turn == 0 || turn == 3) { throw new IllegalStateException("connection lost"); }
+        }
+    }
+
+    @BeforeEach
+    void optIn() {
+        store.settings.appliesReplicaCounts = true;
+        start(new Table());
+    }
+
+    private void want(final ExtentPolicy next) {
+        policy = next;
+        store.table.extents().forEach(extent -> store.keeper.policyChanged(extent.id()));
+    }
+
+    private void awaitReplicas(final int count) {
+        store.await("the count applies", () -> {
+            store.assertNothingIsUnderCounted();
+            return store.table.extents().stream().allMatch(each -> each.segments().size() == count);
+        });
+        store.awaitConsistent();
+        assertThat(files()).hasSize(count * store.table.extents().size());
+    }
+
+    private void assertNotApplied(final PolicyObstacle obstacle) {
+        final Map<Name, Long> before = files();
+        store.runFor(90_000);
+        assertThat(store.queries().troubles()).singleElement().matches(row -> row.kind() == TroubleKind.POLICY_NOT_APPLIED && row.expected() == obstacle.value());
+        assertThat(files()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAddAndDropReplicasAcrossRestarts(final boolean isTableFaulty) {
+        addDisks(2);
+        store.fill(40, TWO);
+        areSavesUncertain = isTableFaulty;
+        for (final int count : List.of(4, 1, 3)) {
+            want(ExtentPolicy.of(TWO.withSegments(count)));
+            store.runFor(800);
+            start(store.table.asOnDisk());
+            awaitReplicas(count);
+        }
+        assertThat(findings()).doesNotContain(TroubleKind.POLICY_NOT_APPLIED);
+    }
+
+    @Test
+    void shouldKeepTheOtherRackAndTheAttachedNode() {
+        store.rack = "other";
+        addDisks(1);
+        store.fill(10, TWO.withSegments(4));
+
+        want(ExtentPolicy.of(TWO).attachedTo(2));
+        awaitReplicas(2);
+
+        assertThat(store.table.extents()).allSatisfy(each -> assertThat(each.currentChunks()).containsOnly(2, 4));
+        assertThat(disks.copies).isEmpty();
+    }
+
+    @Test
+    void shouldKeepADroppedReplicaIfTheOtherHasVanishedUnnoticed() {
+        final List<Disk> replicas = writeOne(TWO);
+        replicas.getFirst().files.clear();
+
+        want(ExtentPolicy.of(TWO.withSegments(1)).attachedTo(replicas.getFirst().chunk));
+        store.runFor(2 * Store.COMPARE_MS);
+
+        assertThat(generation(replicas.getLast())).isEqualTo(1);
+    }
+
+    @Test
+    void shouldDropNothingWhileANodeIsClearedToStop() {
+        writeOne(THREE);
+        store.await("it may stop", () -> store.checkStop(1, StopMode.HOLD, List.of(1)).answer() == StopAnswer.YES);
+
+        want(ExtentPolicy.of(TWO));
+        store.runFor(30_000);
+
+        assertThat(store.extent(1).segments()).hasSize(3);
+    }
+
+    @Test
+    void shouldReportACountThatDoesNotFitUntilItDoes() {
+        writeOne(THREE);
+        want(ExtentPolicy.of(TWO.withSegments(4)));
+        assertNotApplied(PolicyObstacle.REFUSED);
+
+        addDisks(1);
+        awaitReplicas(4);
+    }
+
+    @Test
+    void shouldOnlyReportWithoutTheOption() {
+        store.settings.appliesReplicaCounts = false;
+        writeOne(THREE);
+        want(ExtentPolicy.of(TWO));
+        assertNotApplied(PolicyObstacle.REDUNDANCY);
+
+        want(ExtentPolicy.of(THREE));
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void shouldOnlyReportAnotherErasureCode() {
+        writeOne(CODED);
+        for (final ExtentKind kind : List.of(CODED.withSegments(4), THREE)) {
+            want(ExtentPolicy.of(kind));
+            assertNotApplied(PolicyObstacle.REDUNDANCY);
+        }
+    }
+}
