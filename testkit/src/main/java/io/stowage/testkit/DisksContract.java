@@ -28,7 +28,7 @@ public abstract class DisksContract<D extends Disks> extends ClusterContract {
     /** Opens the disks. Called again after each power cut. */
     protected abstract D open() throws Exception;
 
-    /** Durably creates the extent's segment on a chunk, with the extent's generation. {@code data} is the whole extent. */
+    /** Durably creates the extent's segment on a chunk, with the extent's generation and without a fencing check. {@code data} is the whole extent. */
     protected abstract void writeSegment(D disks, Extent extent, Chunk chunk, byte[] data) throws Exception;
 
     /** Reads the whole extent from exactly these chunks: one for replicas, and k for an erasure code. */
@@ -52,6 +52,7 @@ public abstract class DisksContract<D extends Disks> extends ClusterContract {
                 test("moves a segment", trial -> trial.move(kind)),
                 test("replaces a stale segment", trial -> trial.refresh(kind)),
                 test("replaces atomically if it says so", trial -> trial.replaceAtomically(kind)),
+                test("rejects a replaced manager if it uses fencing", trial -> trial.fence(kind)),
                 test("copies an extent that was never written", trial -> trial.copyUnwritten(kind)),
                 test("fails to copy an outdated segment", trial -> trial.copyOutdated(kind, 1)),
                 test("fails to copy a missing segment", trial -> trial.copyOutdated(kind, 0)));

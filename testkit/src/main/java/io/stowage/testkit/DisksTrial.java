@@ -7,8 +7,10 @@ import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
+import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.Segment;
 import io.stowage.client.keeper.StoredSegment;
+import io.stowage.client.keeper.TableIdentity;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
 import java.time.Duration;
@@ -41,6 +43,7 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
     private final Table table = new Table();
     private final CompletableFuture<ObservedDisks.Result> copied = new CompletableFuture<>();
     private final ExtentKeeper keeper;
+    private final FencingToken firstToken;
     private D disks;
 
     DisksTrial(final DisksContract<D> contract, final Random random) throws Exception {
@@ -57,6 +60,7 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
         stowage.onTick(keeper::poll);
         stowage.advance(Duration.ofSeconds(5));
         stowage.await("the empty disks are listed", () -> !observed.isBusy());
+        firstToken = keeper.fencingToken();
     }
 
     void listAndDelete(final ExtentKind kind) throws Exception {
@@ -155,6 +159,24 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
         verifyCopy(data);
     }
 
+    void fence(final ExtentKind kind) throws Exception {
+        if (disks.usesFencing()) {
+            final Extent extent = allocate(kind).withGeneration(GENERATION);
+            final Chunk chunk = disk(extent, 0).asHealthyChunk();
+            final byte[] data = write(extent);
+            final FencingToken token = keeper.fencingToken();
+            fencing().requireEpoch(chunk, token.epoch() + 1, token.epoch() + 1);
+            cutPower();
+            fencing().requireRejected(extent, chunk, token, "a takeover and a power cut");
+            fencing().requireEpoch(chunk, token.epoch(), token.epoch() + 1);
+            verifyData(Rule.FENCING, extent, data);
+        }
+    }
+
+    private FencingChecks fencing() {
+        return new FencingChecks(stowage, disks);
+    }
+
     void copyUnwritten(final ExtentKind kind) throws Exception {
         disk(allocate(kind), 0).lose();
         awaitCopy();
@@ -186,6 +208,8 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
 
     private void verifyCopy(final byte[] data) throws Exception {
         final ObservedDisks.Result result = awaitCopy();
+        result.destinations()
+                .forEach(chunk -> fencing().requireRejected(result.after(), chunk, firstToken, "its copy"));
         cutPower();
         verifyData(Rule.COPY_CONTENT, result.after(), data);
         verifyData(Rule.COPY_CONTENT, result.before(), data);
@@ -266,9 +290,11 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
     private void delete(final Extent extent, final int index) {
         final Chunk chunk = disk(extent, index).asHealthyChunk();
         Rule.DELETE_SEGMENT.require("delete a segment", () -> {
-            final CompletableFuture<?> deleted = disks instanceof TieredDisks tiered
-                    ? tiered.delete(chunk, extent.kind().tier(), extent.id())
-                    : disks.delete(chunk, extent.id());
+            final CompletableFuture<?> deleted = disks.usesFencing()
+                    ? disks.deleteFenced(chunk, fencing().tierOf(extent), extent.id(), keeper.fencingToken())
+                    : disks instanceof TieredDisks tiered
+                            ? tiered.delete(chunk, extent.kind().tier(), extent.id())
+                            : disks.delete(chunk, extent.id());
             return stowage.await(deleted.thenApply(_ -> chunk));
         });
     }
@@ -298,6 +324,7 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
     private static final class Table implements ExtentTable {
         private final Map<Long, Extent> extents = new HashMap<>();
         private ExtentPolicy policy = ExtentPolicy.NONE;
+        private TableIdentity identity = TableIdentity.UNASSIGNED;
 
         @Override
         public Collection<Extent> extents() {
@@ -327,6 +354,16 @@ final class DisksTrial<D extends Disks> implements AutoCloseable {
         @Override
         public boolean wasDeleted(final long id) {
             return false;
+        }
+
+        @Override
+        public TableIdentity loadTableIdentity() {
+            return identity;
+        }
+
+        @Override
+        public void saveTableIdentity(final TableIdentity next) {
+            identity = next;
         }
     }
 }

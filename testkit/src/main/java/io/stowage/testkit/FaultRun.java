@@ -3,6 +3,7 @@ package io.stowage.testkit;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
+import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.KeeperStatus;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
@@ -80,6 +81,7 @@ final class FaultRun<S> {
             final DataPathFaults dataPath = new DataPathFaults(this, stowage, store, random);
             dataPath.refreshWithZeros();
             dataPath.failWrite();
+            deleteLate();
             final List<Incident> incidents = new ArrayList<>();
             for (final Fault fault : Fault.values()) {
                 Stream.of(Complication.values())
@@ -98,6 +100,21 @@ final class FaultRun<S> {
         } finally {
             cluster.pollers.clear();
             store.close();
+        }
+    }
+
+    private void deleteLate() {
+        final ObservedDisks observed = store.observed();
+        if (observed.usesFencing()) {
+            begin("a late deletion");
+            final long id = any(store.ids());
+            final FencingToken late = observed.keeper.fencingToken();
+            store.write(id);
+            final Extent extent = store.extent(id);
+            for (final int chunk : extent.currentChunks()) {
+                new FencingChecks(stowage, observed.disks)
+                        .requireRejected(extent, stowage.disk(chunk).asHealthyChunk(), late, "a write");
+            }
         }
     }
 

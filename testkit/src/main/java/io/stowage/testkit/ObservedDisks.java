@@ -7,6 +7,7 @@ import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentTable;
+import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.Segment;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.client.keeper.TieredDisks;
@@ -169,6 +170,22 @@ class ObservedDisks implements Disks {
     @Override
     public CompletableFuture<Map<Long, Integer>> listShardIndexes(final Chunk chunk, final Tier tier) {
         return trackListing(chunk, () -> disks.listShardIndexes(chunk, tier));
+    }
+
+    @Override
+    public boolean usesFencing() {
+        return disks.usesFencing();
+    }
+
+    @Override
+    public CompletableFuture<Long> fence(final Chunk chunk, final long epoch) {
+        return track(disks.fence(chunk, epoch));
+    }
+
+    @Override
+    public CompletableFuture<?> deleteFenced(
+            final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
+        return trackChange(disks.deleteFenced(chunk, tier, extent, token));
     }
 
     private static final class Tiered extends ObservedDisks implements TieredDisks {

@@ -31,6 +31,8 @@ enum Rule {
     SHARD_INDEX("a listed shard index is that of the stored shard"),
     LIST_SEGMENTS("a listing has exactly the segments of that chunk and tier with their generations, or fails"),
     DELETE_SEGMENT("a deletion removes that segment only, and succeeds if it is absent"),
+    FENCING(
+            "with fencing, a daemon rejects a lower epoch, also after a power cut, and a call that a later one has superseded"),
     PROGRESS("without faults, calls succeed and repairs end");
 
     private final String statement;

@@ -127,7 +127,12 @@ public final class TestStowage implements AfterEachCallback, AutoCloseable {
 
     /** Returns the disk with a chunk ID. Throws {@link IllegalArgumentException} if there is none. */
     public TestDisk disk(final int chunk) {
-        return select("the chunk ID " + chunk, disk -> disk.id() == chunk).getFirst();
+        for (final TestDisk disk : cluster().disks) {
+            if (disk.id() == chunk) {
+                return disk;
+            }
+        }
+        throw new IllegalArgumentException("no disk has the chunk ID " + chunk);
     }
 
     /**

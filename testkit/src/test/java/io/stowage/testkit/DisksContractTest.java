@@ -54,6 +54,9 @@ class DisksContractTest extends TieredDisksContract<SampleDisks> {
         "SOURCE_GENERATION_IGNORED,    missing,  COPY_GENERATION",
         "COPY_NOT_FLUSHED,             stale,    COPY_CONTENT",
         "REPLACEMENT_NOT_ATOMIC,       atomic,   ATOMIC_REPLACE",
+        "COPY_NOT_FENCED,              sinks,    FENCING",
+        "DELETION_NOT_FENCED,          fencing,  FENCING",
+        "EPOCH_NOT_STORED,             fencing,  FENCING",
         "SHARD_INDEX_WRONG,            sinks,    SHARD_INDEX",
         "BOTH_TIERS_DELETED,           keeps,    DELETE_SEGMENT",
         "CONVERSION_DELETES_SOURCE,    sinks,    COPY_CONTENT"

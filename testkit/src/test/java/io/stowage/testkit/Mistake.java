@@ -3,6 +3,10 @@ package io.stowage.testkit;
 /** The bugs that can be planted in the sample store. */
 enum Mistake {
     NONE,
+    WRITE_NOT_FENCED,
+    COPY_NOT_FENCED,
+    DELETION_NOT_FENCED,
+    EPOCH_NOT_STORED,
     SAVE_NOT_FLUSHED,
     BATCH_ONLY_IN_MEMORY,
     PARTIAL_BATCH_REPORTED_AS_FAILED,

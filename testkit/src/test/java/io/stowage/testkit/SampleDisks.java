@@ -6,7 +6,9 @@ import io.stowage.client.keeper.Conversion;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.Segment;
+import io.stowage.client.keeper.SegmentFence;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.client.space.SpaceClass;
@@ -28,7 +30,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /** Tiered disks for replicas and a 2+1 parity code. A segment's file has its generation, its index, and then its data. */
@@ -49,10 +54,20 @@ final class SampleDisks implements TieredDisks {
     /** Whether a copy is written under the negated extent ID, and then renamed. */
     boolean isAtomic;
 
+    boolean isFenced;
+    private final Map<Integer, SegmentFence> fences = new ConcurrentHashMap<>();
+
     SampleDisks(final TestStowage stowage, final Executor executor, final Mistake mistake) {
         this.stowage = stowage;
         this.executor = executor;
         this.mistake = mistake;
+        isFenced = Set.of(
+                        Mistake.NONE,
+                        Mistake.WRITE_NOT_FENCED,
+                        Mistake.COPY_NOT_FENCED,
+                        Mistake.DELETION_NOT_FENCED,
+                        Mistake.EPOCH_NOT_STORED)
+                .contains(mistake);
     }
 
     private Path file(final int chunk, final Tier tier, final long extent) {
@@ -137,6 +152,7 @@ final class SampleDisks implements TieredDisks {
         return copy.inBlocks(
                         BLOCK,
                         copier(
+                                copy.token(),
                                 from,
                                 copy.sources(),
                                 new Extent(isAtomic ? -from.id() : from.id(), from.kind(), 0, segments),
@@ -156,7 +172,12 @@ final class SampleDisks implements TieredDisks {
                         .toList());
         final CompletableFuture<Long> done = conversion.inBlocks(
                 BLOCK,
-                copier(from, conversion.sources().subList(0, from.kind().needed()), to, conversion.destinations()));
+                copier(
+                        conversion.token(),
+                        from,
+                        conversion.sources().subList(0, from.kind().needed()),
+                        to,
+                        conversion.destinations()));
         return mistake == Mistake.CONVERSION_DELETES_SOURCE
                 ? done.thenCompose(generation -> delete(
                                 conversion.sources().getFirst(), from.kind().tier(), from.id())
@@ -165,7 +186,11 @@ final class SampleDisks implements TieredDisks {
     }
 
     private BlockCopier copier(
-            final Extent from, final List<Chunk> sources, final Extent to, final List<Chunk> destinations) {
+            final FencingToken token,
+            final Extent from,
+            final List<Chunk> sources,
+            final Extent to,
+            final List<Chunk> destinations) {
         return new BlockCopier() {
             @Override
             public CompletableFuture<?> create() {
@@ -201,7 +226,18 @@ final class SampleDisks implements TieredDisks {
 
             private long store(final long generation, final int offset, final byte[] data) throws IOException {
                 for (final Chunk chunk : destinations) {
-                    write(chunk.id(), to.withGeneration(generation), offset, data, mistake != Mistake.COPY_NOT_FLUSHED);
+                    fenced(
+                            Mistake.COPY_NOT_FENCED,
+                            token,
+                            chunk.id(),
+                            to.kind().tier(),
+                            from.id(),
+                            () -> write(
+                                    chunk.id(),
+                                    to.withGeneration(generation),
+                                    offset,
+                                    data,
+                                    mistake != Mistake.COPY_NOT_FLUSHED));
                     if (to.id() < 0 && data.length == 0) {
                         Files.move(file(chunk.id(), to), file(chunk.id(), from), StandardCopyOption.ATOMIC_MOVE);
                         SampleTable.flush(stowage.disk(chunk.id()).directory());
@@ -233,10 +269,57 @@ final class SampleDisks implements TieredDisks {
 
     @Override
     public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
+        return deleteFenced(chunk, tier, extent, FencingToken.NONE);
+    }
+
+    @Override
+    public boolean usesFencing() {
+        return isFenced;
+    }
+
+    @Override
+    public CompletableFuture<Long> fence(final Chunk chunk, final long epoch) {
+        return later(() -> mistake == Mistake.EPOCH_NOT_STORED
+                ? epoch
+                : fenceOf(chunk.id()).raise(epoch));
+    }
+
+    private SegmentFence fenceOf(final int chunk) throws IOException {
+        if (!fences.containsKey(chunk)) {
+            fences.putIfAbsent(
+                    chunk, SegmentFence.open(stowage.disk(chunk).directory().resolve("epoch")));
+        }
+        return Objects.requireNonNull(fences.get(chunk));
+    }
+
+    void fenced(
+            final Mistake omission,
+            final FencingToken token,
+            final int chunk,
+            final Tier tier,
+            final long extent,
+            final SegmentFence.Change change)
+            throws IOException {
+        if (isFenced && mistake != omission) {
+            fenceOf(chunk).change(token, tier, extent, change);
+        } else {
+            change.run();
+        }
+    }
+
+    @Override
+    public CompletableFuture<?> deleteFenced(
+            final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
         return later(() -> {
             for (final Tier each :
                     mistake == Mistake.BOTH_TIERS_DELETED ? List.of(Tier.CAPACITY, Tier.PERFORMANCE) : List.of(tier)) {
-                Files.deleteIfExists(file(chunk.id(), each, extent));
+                fenced(
+                        Mistake.DELETION_NOT_FENCED,
+                        token,
+                        chunk.id(),
+                        each,
+                        extent,
+                        () -> Files.deleteIfExists(file(chunk.id(), each, extent)));
             }
             SampleTable.flush(stowage.disk(chunk.id()).directory());
             return extent;

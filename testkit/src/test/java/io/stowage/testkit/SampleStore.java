@@ -41,6 +41,7 @@ final class SampleStore implements AutoCloseable {
         this.mistake = mistake;
         table = new SampleTable(directory, identityDirectory, mistake, POLICY);
         disks = new SampleDisks(stowage, stowage.executor(), mistake);
+        disks.isFenced &= identityDirectory != null;
         keeper = ExtentKeeper.connect(new ExtentKeeper.Context(stowage.session(), table, disks)
                 .elevationWindowNs(TimeUnit.SECONDS.toNanos(10)));
         lastId = table.highestId();
@@ -69,7 +70,13 @@ final class SampleStore implements AutoCloseable {
                     if (mistake != Mistake.WRITE_IGNORES_GENERATION && isOutdated(id, chunk)) {
                         throw new IOException("outdated segment");
                     }
-                    disks.write(chunk, next, offset, data, mistake != Mistake.WRITE_NOT_FLUSHED);
+                    disks.fenced(
+                            Mistake.WRITE_NOT_FENCED,
+                            write.token(),
+                            chunk,
+                            next.kind().tier(),
+                            id,
+                            () -> disks.write(chunk, next, offset, data, mistake != Mistake.WRITE_NOT_FLUSHED));
                 } catch (final IOException missed) {
                     if (mistake != Mistake.MARK_STALE_MISSED
                             && !keeper.markStale(id, chunk)
