@@ -159,7 +159,8 @@ final class ConversionInvariant {
                 : fleet.queries.troubles().stream()
                         .anyMatch(row -> row.subject() == em.id
                                 && row.kind() == TroubleKind.POLICY_NOT_APPLIED
-                                && row.expected() != PolicyObstacle.UNKNOWN_LOCATION.value() && row.expected() != PolicyObstacle.REDUNDANCY.value());
+                                && row.expected() != PolicyObstacle.UNKNOWN_LOCATION.value()
+                                && row.expected() != PolicyObstacle.REDUNDANCY.value());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.simulation.FleetOracle.ChunkFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -308,6 +309,9 @@ public final class SafetySimulation implements AutoCloseable {
         for (int healing = 0; healing < HEAL_STEPS; healing++) {
             world.advanceMs(STEP_MAX_MS);
             final FleetOracle oracle = pollAndCheck(false);
+            if (healing == HEAL_STEPS / 2) {
+                restartSuspects();
+            }
             final InvariantBroken unhealed = unhealed(oracle, world.nowNs() - lastViolationNs > STAYS_HEALED_NS);
             if (unhealed != null) {
                 lastViolation = unhealed;
@@ -317,6 +321,16 @@ public final class SafetySimulation implements AutoCloseable {
             }
         }
         throw lastViolation;
+    }
+
+    /** After a restore, an interrupted copy and a wiped disk look like an old table. The finding advises a restart. */
+    private void restartSuspects() {
+        fleet.queries.troubles().stream()
+                .filter(row -> row.kind() == TroubleKind.TABLE_SUSPECT && server.hasBackups())
+                .forEach(row -> {
+                    world.seen.add("suspect table restarted");
+                    ems.get((int) row.subject() - 1).restart();
+                });
     }
 
     private static InvariantBroken notHealed(final String invariant, final String what) {

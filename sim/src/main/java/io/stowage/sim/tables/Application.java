@@ -31,6 +31,7 @@ final class Application {
             ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2));
 
     long allocations;
+    final boolean hasUniqueGenerations;
 
     private final History history;
     private final Cluster cluster;
@@ -44,6 +45,7 @@ final class Application {
         this.cluster = cluster;
         this.oracle = oracle;
         savesGenerations = !(history.oneIn(2) && history.injects("generations in memory"));
+        hasUniqueGenerations = !(history.oneIn(3) && history.injects("reused generations"));
     }
 
     MemoryTable newTable() {
@@ -68,7 +70,15 @@ final class Application {
 
     /** Every fifth extent changes its tier every 30 steps. */
     private ExtentPolicy policyOf(final long id) {
-        return ExtentPolicy.of(id % 5 == 0 && history.step / 30 % 2 == 0 ? FAST : KINDS.get((int) (id % KINDS.size())));
+        return ExtentPolicy.of(
+                kindOf(id, id % 5 == 0 && history.step / 30 % 2 == 0 ? Tier.PERFORMANCE : Tier.CAPACITY));
+    }
+
+    /** Every fourth extent changes its replica count every 25 steps. */
+    ExtentKind kindOf(final long id, final Tier tier) {
+        return tier == Tier.PERFORMANCE
+                ? FAST
+                : KINDS.get(id % KINDS.size() == 0 ? history.step / 25 % 2 : (int) (id % KINDS.size()));
     }
 
     /** Makes one random request. Returns false if the process must crash, in the middle of a write. */
@@ -122,11 +132,13 @@ final class Application {
             return true;
         }
         Collections.shuffle(reached, history.random);
-        final long generation = 1
-                + reached.stream()
-                        .mapToLong(disk -> disk.read(name).generation())
-                        .max()
-                        .orElseThrow();
+        final long generation = hasUniqueGenerations
+                ? lastWrite + 1
+                : 1
+                        + reached.stream()
+                                .mapToLong(disk -> disk.read(name).generation())
+                                .max()
+                                .orElseThrow();
         lastWrite++;
         for (final Disk disk : reached) {
             disk.files.put(name, Content.of(generation, lastWrite, extent.kind(), extent.indexOf(disk.chunk)));

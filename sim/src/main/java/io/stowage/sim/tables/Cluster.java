@@ -54,6 +54,7 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
 
     long upFromMs;
     boolean wasRestored;
+    boolean usesFencing;
     Consumer<Disk> removalListener = _ -> {};
 
     private final History history;

@@ -109,6 +109,22 @@ final class DataOracle {
         risks.remove(id);
     }
 
+    boolean isTracked(final long id) {
+        return acknowledged.containsKey(id);
+    }
+
+    /** Returns whether some write is on the disks, but cannot be read through the right table. */
+    boolean needsRebuild() {
+        return acknowledged.keySet().stream().anyMatch(id -> !isReadable(id));
+    }
+
+    /** Makes a rebuilt table the right one. It must lead to every write that is on the disks, wherever that was left. */
+    void onRebuilt(final MemoryTable table) {
+        right = table;
+        displaced.clear();
+        misleading.clear();
+    }
+
     void onDeleted(final long id) {
         acknowledged.remove(id);
     }
@@ -177,7 +193,7 @@ final class DataOracle {
         final Content old = disk.read(name);
         disk.files.compute(name, (_, _) -> content);
         final MemoryTable previous = changedBy.put(Map.entry(disk.chunk, name), table);
-        if (!table.equals(right) && !table.equals(wrong) && right.equals(previous)) {
+        if (!cluster.usesFencing && !table.equals(right) && !table.equals(wrong) && right.equals(previous)) {
             risks.put(id, "a replaced manager changed its successor's copy");
         }
         if (content != null && content.generation() > 0) {

@@ -6,6 +6,7 @@ import io.stowage.client.keeper.Conversion;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
@@ -20,9 +21,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One keeper's calls to the disks. Each takes effect after a delay, and a copy first empties its destination. */
 final class DataPath implements TieredDisks {
@@ -70,8 +71,17 @@ final class DataPath implements TieredDisks {
         });
     }
 
-    private CompletableFuture<?> change(final Chunk chunk, final Name name, final UnaryOperator<Content> update) {
+    private CompletableFuture<?> change(
+            final Chunk chunk,
+            final Name name,
+            final FencingToken token,
+            final Function<Content, @Nullable Content> update) {
         return call(chunk, disk -> {
+            if (token.epoch() < disk.epoch) {
+                history.count("call fenced");
+                throw new IllegalStateException("fenced");
+            }
+            disk.epoch = token.epoch();
             oracle.changeByKeeper(table, disk, name, update.apply(disk.read(name)));
             return true;
         });
@@ -106,11 +116,27 @@ final class DataPath implements TieredDisks {
 
     @Override
     public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
+        return deleteFenced(chunk, tier, extent, FencingToken.NONE);
+    }
+
+    @Override
+    public CompletableFuture<?> deleteFenced(
+            final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
         changes++;
         history.count("segment deletion");
+        return change(chunk, new Name(extent, tier), token, _ -> null);
+    }
+
+    @Override
+    public boolean usesFencing() {
+        return cluster.usesFencing;
+    }
+
+    @Override
+    public CompletableFuture<Long> fence(final Chunk chunk, final long epoch) {
         return call(chunk, disk -> {
-            oracle.changeByKeeper(table, disk, new Name(extent, tier), null);
-            return true;
+            disk.epoch = Math.max(disk.epoch, epoch);
+            return disk.epoch;
         });
     }
 
@@ -119,7 +145,13 @@ final class DataPath implements TieredDisks {
         history.count("copy");
         return copy.inBlocks(
                 Integer.MAX_VALUE,
-                copier(copy.extent(), copy.sources(), copy.extent().kind(), List.of(copy.destination()), copy.index()));
+                copier(
+                        copy.token(),
+                        copy.extent(),
+                        copy.sources(),
+                        copy.extent().kind(),
+                        List.of(copy.destination()),
+                        copy.index()));
     }
 
     @Override
@@ -129,6 +161,7 @@ final class DataPath implements TieredDisks {
         return conversion.inBlocks(
                 Integer.MAX_VALUE,
                 copier(
+                        conversion.token(),
                         extent,
                         conversion.sources().subList(0, extent.kind().needed()),
                         conversion.target(),
@@ -137,6 +170,7 @@ final class DataPath implements TieredDisks {
     }
 
     private BlockCopier copier(
+            final FencingToken token,
             final Extent extent,
             final List<Chunk> sources,
             final ExtentKind kind,
@@ -175,6 +209,7 @@ final class DataPath implements TieredDisks {
                         .map(chunk -> change(
                                 chunk,
                                 new Name(extent.id(), kind.tier()),
+                                token,
                                 old -> Content.of(
                                         generation,
                                         data.applyAsLong(old),

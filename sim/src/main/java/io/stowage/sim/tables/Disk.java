@@ -42,6 +42,9 @@ final class Disk {
     Map<Name, Content> snapshot = new LinkedHashMap<>();
     long incarnation = 1;
     long fence = -1;
+    /** The highest fencing epoch of a keeper. */
+    long epoch;
+
     long upFromMs;
     boolean isDraining;
 

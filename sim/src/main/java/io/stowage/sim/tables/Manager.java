@@ -48,6 +48,7 @@ final class Manager implements FrameSink {
         this.dataPath = dataPath;
         final KeeperSettings settings = new KeeperSettings();
         settings.clock = history::nowNs;
+        settings.appliesReplicaCounts = true;
         settings.random = history.random::nextLong;
         settings.compareIntervalNs = TimeUnit.SECONDS.toNanos(20);
         settings.policyScanIntervalNs = TimeUnit.SECONDS.toNanos(5);

@@ -1,6 +1,7 @@
 package io.stowage.sim.tables;
 
 import io.stowage.client.frame.Refusal;
+import io.stowage.client.keeper.RebuildPlan;
 import io.stowage.client.keeper.TableIdentity;
 import io.stowage.codecs.wire.TableVersions;
 import io.stowage.sim.simulation.SimulationOptions;
@@ -44,6 +45,7 @@ public final class TableSimulation {
         this.history = history;
         this.cluster = cluster;
         this.hasIdentity = hasIdentity;
+        cluster.usesFencing = hasIdentity && history.oneIn(2);
         oracle = new DataOracle(history, cluster, hasIdentity ? "S27" : "S28");
         cluster.removalListener = oracle::onRemoved;
         application = new Application(history, cluster, oracle);
@@ -77,13 +79,47 @@ public final class TableSimulation {
     private void runSteps(final int steps) throws IOException {
         awaitStart(manager);
         backups.add(oracle.right.asOnDisk());
+        final int lossStep = history.random.nextInt(steps / 8, steps);
         while (history.step < steps && history.violations.isEmpty()) {
             history.step++;
             work();
             disturbDisks();
             disturbProcesses();
+            if (history.step > lossStep
+                    && mayRebuild()
+                    && !history.faults.containsKey("table lost")
+                    && history.injects("table lost")) {
+                rebuild(history.oneIn(2) ? emptyTable() : history.pick(backups).asOnDisk());
+            }
         }
         readBack();
+        if (mayRebuild() && oracle.needsRebuild()) {
+            history.count("rebuild after an exception");
+            rebuild(oracle.right.asOnDisk());
+        }
+    }
+
+    private boolean mayRebuild() {
+        return application.hasUniqueGenerations
+                && cluster.disks.values().stream().anyMatch(disk -> !disk.files.isEmpty());
+    }
+
+    private void rebuild(final MemoryTable table) throws IOException {
+        manager.kill();
+        bringDisksBack();
+        await(cluster::isUp, () -> "the server stays down");
+        final Rebuilder rebuilder = new Rebuilder(history, cluster, oracle, application);
+        final List<RebuildPlan.Entry> unreadable = rebuilder.rebuild(table);
+        startRight();
+        awaitStart(manager);
+        unreadable.forEach(entry -> await(() -> rebuilder.resolve(manager, entry), () -> "cannot salvage " + entry));
+        readBack();
+    }
+
+    private void bringDisksBack() {
+        cluster.disks.values().stream()
+                .filter(disk -> !disk.isGone())
+                .forEach(disk -> disk.upFromMs = Math.min(disk.upFromMs, history.nowMs));
     }
 
     private void work() throws IOException {
@@ -271,8 +307,13 @@ public final class TableSimulation {
         old.table.isFull = true;
         final int changes = old.dataPath.changes;
         final long sinceMs = history.nowMs;
+        final List<Disk> steady = cluster.steadyDisks();
         startRight();
         awaitStart(manager);
+        final long oldEpoch = old.keeper.fencingToken().epoch();
+        oracle.require(
+                !cluster.usesFencing || steady.stream().allMatch(disk -> disk.epoch > oldEpoch),
+                () -> "a disk would still accept the replaced manager's writes");
         final long untilMs = history.nowMs + history.random.nextInt(3_000, freezes ? 25_000 : 4_000);
         while (history.nowMs < untilMs && history.violations.isEmpty()) {
             work();
@@ -292,9 +333,7 @@ public final class TableSimulation {
 
     /** Brings all disks back that still exist, and waits until every write can be read. */
     private void readBack() {
-        cluster.disks.values().stream()
-                .filter(disk -> !disk.isGone())
-                .forEach(disk -> disk.upFromMs = Math.min(disk.upFromMs, history.nowMs));
+        bringDisksBack();
         awaitStart(manager);
         oracle.require(!manager.isStopped(), () -> "the right table was refused: " + manager.protocol.refusal());
         runFor(3_000);

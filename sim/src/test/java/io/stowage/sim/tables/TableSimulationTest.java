@@ -41,6 +41,8 @@ class TableSimulationTest {
                         "server restore",
                         "disk removed",
                         "conversion",
+                        "table lost",
+                        "rebuild: FOUND",
                         "extent read back");
     }
 

@@ -1,0 +1,79 @@
+package io.stowage.sim.tables;
+
+import io.stowage.client.keeper.RebuildPlan;
+import io.stowage.client.keeper.RebuildPlan.Entry;
+import io.stowage.client.keeper.RebuildPlan.Outcome;
+import io.stowage.client.keeper.TableRebuild;
+import io.stowage.codecs.Tier;
+import io.stowage.sim.store.MemoryTable;
+import io.stowage.sim.store.VirtualSession;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** An operator who rebuilds a table from the disks, by the manual's steps. */
+record Rebuilder(History history, Cluster cluster, DataOracle oracle, Application application) {
+    /** Rebuilds the table, sometimes twice with a crash in between, and returns the extents that it leaves unreadable. */
+    List<Entry> rebuild(final MemoryTable table) throws IOException {
+        RebuildPlan plan = plan(table);
+        if (history.oneIn(4) && history.injects("crash during a rebuild")) {
+            for (final Entry entry : entries(plan, Outcome.values())) {
+                if (history.oneIn(2)) {
+                    table.save(Objects.requireNonNull(entry.extent()));
+                }
+            }
+            plan = plan(table);
+        }
+        plan.applyWithout(plan.unlistedChunks());
+        for (final Entry entry : entries(plan, Outcome.values())) {
+            if (oracle.isTracked(entry.id())) {
+                history.count("rebuild: " + entry.outcome() + (entry.reason().isEmpty() ? "" : ", " + entry.reason()));
+            }
+        }
+        oracle.onRebuilt(table);
+        return entries(plan, Outcome.AMBIGUOUS, Outcome.MISSING);
+    }
+
+    /** Salvages an extent whose last write the disks still hold, and deletes any other. Returns false to be called again. */
+    boolean resolve(final Manager manager, final Entry entry) {
+        try {
+            if (oracle.isTracked(entry.id())) {
+                oracle.require(
+                        history.faults.containsKey("disk destroyed")
+                                || history.faults.containsKey("disk rolled back")
+                                || (history.faults.containsKey("interrupted write")
+                                        && application
+                                                        .kindOf(entry.id(), Tier.CAPACITY)
+                                                        .dataShards()
+                                                > 0),
+                        () -> "without a cause, the rebuild did not recover " + entry);
+                return manager.keeper.salvage(entry.id(), history.nowNs());
+            }
+            manager.table.deleted.add(entry.id());
+            manager.keeper.delete(manager.protocol, entry.id(), history.nowNs());
+            return true;
+        } catch (final IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private RebuildPlan plan(final MemoryTable table) {
+        final DataPath disks = new DataPath(history, cluster, oracle, table);
+        return new TableRebuild(table, disks, application::kindOf)
+                .uniqueGenerations(true)
+                .plan(
+                        VirtualSession.of(history::nowNs, () -> {
+                            cluster.tick();
+                            disks.poll();
+                        }),
+                        cluster.queries());
+    }
+
+    private static List<Entry> entries(final RebuildPlan plan, final Outcome... outcomes) {
+        return Stream.of(outcomes)
+                .flatMap(outcome -> plan.entries(outcome).stream())
+                .toList();
+    }
+}
