@@ -33,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
-      <artifactId>stowage-client</artifactId>
+      <artifactId>stowage-sqlite</artifactId>
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>

@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
             RecoverCommand.class,
             RebalanceCommand.class,
             MayStopCommand.class,
+            TableRebuildCommand.class,
             NetworkCommand.class,
             JournalCommand.class,
             ReplayCommand.class,

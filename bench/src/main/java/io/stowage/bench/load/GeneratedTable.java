@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * that hold all those replicas, so nothing needs repair.
  */
 final class GeneratedTable implements ExtentTable, Disks {
-    private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, 1 << 20, 3);
+    static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, 1 << 20, 3);
 
     private final List<Extent> extents = new ArrayList<>();
     private final Map<Integer, List<StoredSegment>> listings = new HashMap<>();

@@ -17,9 +17,11 @@ final class ConversionJob {
         REQUESTED,
         /** The reservation was refused, or its reply was lost. */
         REFUSED,
-        RESERVED, RUNNING,
-/** A changed replica count is being saved, with an outcome that is not known yet. */
-SAVING }
+        RESERVED,
+        RUNNING,
+        /** A changed replica count is being saved, with an outcome that is not known yet. */
+        SAVING
+    }
 
     final long extent;
     final ConversionPlan plan;

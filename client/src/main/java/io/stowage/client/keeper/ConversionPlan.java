@@ -56,9 +56,9 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
         RECLASSIFY(null, Purpose.RECLASSIFY),
         /** Makes the segments thin-provisioned without moving them. */
         THIN(null, null),
-/** Adds a stale replica, which a repair then fills. */
-ADD_REPLICA(null, Purpose.NEW),
-DROP_REPLICA(null, null);
+        /** Adds a stale replica, which a repair then fills. */
+        ADD_REPLICA(null, Purpose.NEW),
+        DROP_REPLICA(null, null);
 
         /** The concurrency quota that this step counts against; null if there is none. */
         final @Nullable CommandKind quota;
@@ -132,17 +132,27 @@ DROP_REPLICA(null, null);
     }
 
     /** Returns the step towards the policy's replica count, or null if that is met or either kind is an erasure code. */
-static @Nullable ConversionPlan resize(final Extent extent, final ExtentPolicy policy, final int pool) {
-    final ExtentKind kind = extent.kind();
-    final ExtentKind wanted = policy.kindIn(kind.tier());
-    if (wanted == null || wanted.dataShards() + kind.dataShards() > 0 || wanted.segments() == kind.segments()) { return null; }
-    final int change = Integer.signum(wanted.segments() - kind.segments());
-    return new ConversionPlan(Cause.POLICY, change > 0 ? Step.ADD_REPLICA : Step.DROP_REPLICA, kind, extent.segments(), kind.withSegments(kind.segments() + change), pool);
-}
+    static @Nullable ConversionPlan resize(final Extent extent, final ExtentPolicy policy, final int pool) {
+        final ExtentKind kind = extent.kind();
+        final ExtentKind wanted = policy.kindIn(kind.tier());
+        if (wanted == null || wanted.dataShards() + kind.dataShards() > 0 || wanted.segments() == kind.segments()) {
+            return null;
+        }
+        final int change = Integer.signum(wanted.segments() - kind.segments());
+        return new ConversionPlan(
+                Cause.POLICY,
+                change > 0 ? Step.ADD_REPLICA : Step.DROP_REPLICA,
+                kind,
+                extent.segments(),
+                kind.withSegments(kind.segments() + change),
+                pool);
+    }
 
-boolean isResize() { return step == Step.ADD_REPLICA || step == Step.DROP_REPLICA; }
+    boolean isResize() {
+        return step == Step.ADD_REPLICA || step == Step.DROP_REPLICA;
+    }
 
-boolean isRepair() {
+    boolean isRepair() {
         return cause == Cause.REBUILD || cause == Cause.DRAIN;
     }
 
@@ -154,9 +164,11 @@ boolean isRepair() {
         return from.tier() == target.tier();
     }
 
-    boolean writesSegments() { return !isInPlace() || step == Step.ADD_REPLICA; }
+    boolean writesSegments() {
+        return !isInPlace() || step == Step.ADD_REPLICA;
+    }
 
-boolean pins() {
+    boolean pins() {
         return step != Step.THIN && !isResize() && ExtentPolicy.of(target).isPinned();
     }
 

@@ -1,13 +1,12 @@
 package io.stowage.client.keeper;
 
-import java.util.Collections;
-import org.agrona.collections.Hashing;
 import io.stowage.client.space.ChunkListing;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.agrona.collections.Hashing;
 import org.agrona.collections.IntHashSet;
 
 /**
@@ -74,18 +74,21 @@ final class ConversionSpread implements ChunkListing.Listener {
     }
 
     /** Returns the chunk whose replica an extent can best spare: a failing one, else the one that adds least to its spread and locality. */
-int surplus(final Extent extent, final ExtentPolicy policy) {
-    final List<Position> layout = lookUp(extent.currentChunks());
-    Comparator<Position> order = Comparator.comparing(each -> !chunks.mayOwnLeases(each.chunk));
-    for (final int level : IntStream.rangeClosed(0, ZONE).toArray()) {
-        order = order.thenComparingInt(each -> count(layout, level, each.domain(level)));
+    int surplus(final Extent extent, final ExtentPolicy policy) {
+        final List<Position> layout = lookUp(extent.currentChunks());
+        Comparator<Position> order = Comparator.comparing(each -> !chunks.mayOwnLeases(each.chunk));
+        for (final int level : IntStream.rangeClosed(0, ZONE).toArray()) {
+            order = order.thenComparingInt(each -> count(layout, level, each.domain(level)));
+        }
+        return Collections.max(
+                        layout,
+                        order.thenComparing(each -> !chunks.isOn(each.chunk, policy.attachedNode()))
+                                .thenComparing(each -> each.domain(ZONE) != policy.preferredZone())
+                                .thenComparingInt(each -> Hashing.hash(31 * extent.id() + each.chunk)))
+                .chunk;
     }
-    return Collections.max(layout, order.thenComparing(each -> !chunks.isOn(each.chunk, policy.attachedNode()))
-        .thenComparing(each -> each.domain(ZONE) != policy.preferredZone())
-        .thenComparingInt(each -> Hashing.hash(31 * extent.id() + each.chunk))).chunk;
-}
 
-private List<Position> lookUp(final List<Integer> ids) {
+    private List<Position> lookUp(final List<Integer> ids) {
         return ids.stream().map(positions::get).filter(Objects::nonNull).toList();
     }
 

@@ -84,7 +84,7 @@ final class Conversions {
     private final ConversionRetries retries;
     private final ConversionSlots slots;
     private final ConversionSpread spread;
-private final ReplicaCounts replicaCounts;
+    private final ReplicaCounts replicaCounts;
     private final ReserveRequest request = new ReserveRequest();
     private final Map<Long, ConversionJob> jobs = new LinkedHashMap<>();
     private final Map<Long, ConversionJob> inFlight = new HashMap<>();
@@ -107,7 +107,7 @@ private final ReplicaCounts replicaCounts;
         chunks = components.chunks();
         slots = new ConversionSlots(chunks::mayOwnLeases);
         spread = new ConversionSpread(chunks);
-replicaCounts = new ReplicaCounts(components, spread);
+        replicaCounts = new ReplicaCounts(components, spread);
     }
 
     void attach(final ExtentProtocol protocol) {
@@ -295,7 +295,9 @@ replicaCounts = new ReplicaCounts(components, spread);
         final ConversionPlan plan = job.plan;
         final ExtentPolicy policy = components.policy(extent);
         job.preferredZone = policy.preferredZone();
-        Allocations.describe(request, plan.isResize() ? plan.target().withSegments(1) : plan.target(), purpose).pool(plan.pool()).preferZone(policy.preferredZone());
+        Allocations.describe(request, plan.isResize() ? plan.target().withSegments(1) : plan.target(), purpose)
+                .pool(plan.pool())
+                .preferZone(policy.preferredZone());
         if (plan.isInPlace()) {
             plan.chunks().forEach(request::existing);
         } else if (retries.avoided(job.extent) != 0) {
@@ -303,7 +305,8 @@ replicaCounts = new ReplicaCounts(components, spread);
         } else if (plan.target().dataShards() == 0 && retries.failures(job.extent) < MAX_LOCAL_FAILURES) {
             request.localNode(policy.attachedNode());
         }
-        if (plan.writesSegments()) { components.unusableChunks(job.extent).forEach(request::exclude);
+        if (plan.writesSegments()) {
+            components.unusableChunks(job.extent).forEach(request::exclude);
         }
         final long correlationId = protocol.reserve(request, nowNs);
         if (correlationId > 0) {
@@ -377,7 +380,10 @@ replicaCounts = new ReplicaCounts(components, spread);
         if (isTransient) {
             components.reports().request();
         }
-        if (backOff(job, PolicyObstacle.REFUSED, isTransient) && !isTransient && result != ResultCode.NO_SPACE && !job.plan.isResize()) {
+        if (backOff(job, PolicyObstacle.REFUSED, isTransient)
+                && !isTransient
+                && result != ResultCode.NO_SPACE
+                && !job.plan.isResize()) {
             components
                     .calls()
                     .reportError(new StowageException(
@@ -405,8 +411,10 @@ replicaCounts = new ReplicaCounts(components, spread);
         if (extent == null || !job.destinations.stream().allMatch(chunks::containsOrRefresh)) {
             return end(protocol, job, false);
         }
-        if (job.plan.isResize()) { return resize(protocol, job, extent); }
-if (lowersSpreadNeedlessly(job)) {
+        if (job.plan.isResize()) {
+            return resize(protocol, job, extent);
+        }
+        if (lowersSpreadNeedlessly(job)) {
             // The urgency or the topology has changed since the space was granted.
             return end(protocol, job, false);
         }
@@ -458,15 +466,17 @@ if (lowersSpreadNeedlessly(job)) {
     }
 
     private boolean resize(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
-    final Extent after = replicaCounts.resize(protocol, job, extent);
-    if (after == null) { return end(protocol, job, false); }
-    job.state = State.SAVING;
-    replicaCounts.save(protocol, extent, after, job.version, nowNs, isStored -> end(protocol, job, isStored));
-    repairs.review(job.extent, nowNs);
-    return true;
-}
+        final Extent after = replicaCounts.resize(protocol, job, extent);
+        if (after == null) {
+            return end(protocol, job, false);
+        }
+        job.state = State.SAVING;
+        replicaCounts.save(protocol, extent, after, job.version, nowNs, isStored -> end(protocol, job, isStored));
+        repairs.review(job.extent, nowNs);
+        return true;
+    }
 
-private List<Chunk> lookUp(final List<Integer> ids) {
+    private List<Chunk> lookUp(final List<Integer> ids) {
         return ids.stream().map(id -> Objects.requireNonNull(chunks.get(id))).toList();
     }
 

@@ -528,15 +528,18 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
- * Sets whether existing extents get the replica count of their {@link ExtentTable#policy policy}. An added replica is
- * stale until it has been copied. <b>A lower count deletes replicas.</b>
- *
- * @param applies false by default: a different count is only reported, as is a different erasure code.
- * @return this context.
- */
-public Context applyReplicaCounts(final boolean applies) { options.appliesReplicaCounts = applies; return this; }
+         * Sets whether existing extents get the replica count of their {@link ExtentTable#policy policy}. An added replica is
+         * stale until it has been copied. <b>A lower count deletes replicas.</b>
+         *
+         * @param applies false by default: a different count is only reported, as is a different erasure code.
+         * @return this context.
+         */
+        public Context applyReplicaCounts(final boolean applies) {
+            options.appliesReplicaCounts = applies;
+            return this;
+        }
 
-/**
+        /**
          * Sets an optional listener for chunk changes. Repairs do not depend on it.
          *
          * @param listener called for every chunk at startup, then for each chunk that is new, has restarted, or has

@@ -24,7 +24,7 @@ public final class KeeperSettings {
     public int maxPrefetchedExtents;
     public long maxPrefetchedBytes;
     public boolean balances = true;
-public boolean appliesReplicaCounts;
+    public boolean appliesReplicaCounts;
     public Consumer<Chunk> chunkListener = ignored -> {};
     public LeaseHintListener leaseHintListener = (chunk, mayOwn) -> {};
     public LongConsumer chunkCapabilityListener = ignored -> {};

@@ -225,11 +225,13 @@ final class Listings {
                     && after != null
                     && chunks.isAlive(chunk)) {
                 final Stray stray = onStray(chunk, segment, sequence());
-stray.index = before.indexOf(chunk);
-if (after.kind().tier() == before.kind().tier() && after.segments().size() < before.segments().size()) {
-    // No new copy vouches for the remaining replicas, so they must be listed before this one is deleted.
-    stray.foundAt = stray.sequence;
-}
+                stray.index = before.indexOf(chunk);
+                if (after.kind().tier() == before.kind().tier()
+                        && after.segments().size() < before.segments().size()) {
+                    // No new copy vouches for the remaining replicas, so they must be listed before this one is
+                    // deleted.
+                    stray.foundAt = stray.sequence;
+                }
             }
         }
         if (after != null) {

@@ -18,7 +18,7 @@ final class PolicyObstacles {
     private final LongHashSet needFeatureLevel = new LongHashSet();
     private final LongHashSet needConversions = new LongHashSet();
     private final LongHashSet needLocation = new LongHashSet();
-private final LongHashSet needRedundancy = new LongHashSet();
+    private final LongHashSet needRedundancy = new LongHashSet();
     private final Set<PolicyObstacle> warned = EnumSet.noneOf(PolicyObstacle.class);
     private @Nullable ExtentProtocol session;
 
@@ -79,17 +79,23 @@ private final LongHashSet needRedundancy = new LongHashSet();
     }
 
     /** Updates whether an extent's policy has another replica count or erasure code that the keeper will not apply. */
-void reviewRedundancy(final long id, final @Nullable Extent extent, final ExtentPolicy policy) {
-    final ExtentKind wanted = extent == null ? null : policy.kindIn(extent.kind().tier());
-    final boolean isIgnored = extent != null && wanted != null
-        && (wanted.dataShards() != extent.kind().dataShards()
-            || (wanted.segments() != extent.kind().segments() && (wanted.dataShards() > 0 || !components.settings().appliesReplicaCounts)));
-    if (update(needRedundancy, id, isIgnored)) {
-        warn(PolicyObstacle.REDUNDANCY, id, "has another erasure code, which only a change of tier applies, or another replica count, which needs Context.applyReplicaCounts");
+    void reviewRedundancy(final long id, final @Nullable Extent extent, final ExtentPolicy policy) {
+        final ExtentKind wanted =
+                extent == null ? null : policy.kindIn(extent.kind().tier());
+        final boolean isIgnored = extent != null
+                && wanted != null
+                && (wanted.dataShards() != extent.kind().dataShards()
+                        || (wanted.segments() != extent.kind().segments()
+                                && (wanted.dataShards() > 0 || !components.settings().appliesReplicaCounts)));
+        if (update(needRedundancy, id, isIgnored)) {
+            warn(
+                    PolicyObstacle.REDUNDANCY,
+                    id,
+                    "has another erasure code, which only a change of tier applies, or another replica count, which needs Context.applyReplicaCounts");
+        }
     }
-}
 
-/**
+    /**
      * Adds {@code id} to the set if {@code isMember}, and otherwise removes it. Returns true only if it was newly
      * added.
      */
@@ -121,7 +127,7 @@ void reviewRedundancy(final long id, final @Nullable Extent extent, final Extent
                 case NO_CONVERSIONS -> needConversions.size();
                 case UNKNOWN_LOCATION -> needLocation.size();
                 case REDUNDANCY -> needRedundancy.size();
-default -> retries.blockedBy(obstacle);
+                default -> retries.blockedBy(obstacle);
             };
             if (extents > 0) {
                 protocol.policyObstacle(obstacle, extents);

@@ -232,10 +232,12 @@ record SegmentGuard(
     }
 
     boolean mayDropReplica(final Extent extent) {
-    return !doubts.isSuspect() && siblings.isSettled(extent) && extent.currentChunks().stream().allMatch(listings::isVerified);
-}
+        return !doubts.isSuspect()
+                && siblings.isSettled(extent)
+                && extent.currentChunks().stream().allMatch(listings::isVerified);
+    }
 
-/** Returns whether enough other segments remain that are at least as available as this one and, unless it is missing a write, as new. */
+    /** Returns whether enough other segments remain that are at least as available as this one and, unless it is missing a write, as new. */
     boolean mayMarkStale(final Extent extent, final int chunk, final boolean isWriting) {
         final List<Integer> others = new ArrayList<>(listings.present(extent));
         final boolean isPresent = others.remove(Integer.valueOf(chunk));

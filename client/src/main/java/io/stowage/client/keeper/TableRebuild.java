@@ -1,6 +1,5 @@
 package io.stowage.client.keeper;
 
-import java.util.SplittableRandom;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
@@ -19,8 +18,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -147,7 +146,8 @@ public final class TableRebuild {
     public RebuildPlan plan(final SessionContext session, final BlockingQueries server) {
         final int sender = session.senderId();
         final Optional<EmRow> before = manager(server, sender);
-        final TableIdentity identity = nextIdentity(server, sender, new SplittableRandom(session.nanoClock().nanoTime()).nextLong());
+        final TableIdentity identity = nextIdentity(
+                server, sender, new SplittableRandom(session.nanoClock().nanoTime()).nextLong());
         final List<ChunkRow> chunks = server.chunks().stream()
                 .filter(chunk -> chunk.adminState() != AdminState.REMOVED)
                 .toList();
@@ -196,7 +196,7 @@ public final class TableRebuild {
                     "table " + TableVersions.format(own.version()) + " is not a backup of extent manager " + sender
                             + ", and its deletion records could destroy data; use one that is, or an empty table");
         }
-        
+
         return new TableIdentity(
                 sender,
                 recorded.tableId() != 0 ? recorded.tableId() : (random >>> 1) | 1,

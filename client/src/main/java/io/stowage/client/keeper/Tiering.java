@@ -115,7 +115,7 @@ final class Tiering implements Conversions.Planner {
         }
         final ConversionPlan plan = extent == null ? null : plan(extent, policy, pool);
         obstacles.review(id, policy, maySink || (plan != null && !plan.isResize()));
-obstacles.reviewRedundancy(id, extent, policy);
+        obstacles.reviewRedundancy(id, extent, policy);
         if (plan == null) {
             retries.forget(id);
         } else if (isPossible(plan)) {
@@ -155,11 +155,14 @@ obstacles.reviewRedundancy(id, extent, policy);
                 ? candidates.isDue(extent.id(), modes.of(pool).drain(), nowNs)
                 : modes.of(pool).mayElevate() && history.isHot(extent.id(), nowNs);
         final ConversionPlan plan = ConversionPlan.of(extent, policy, pool, isDue, repairs.blockedPlan(extent));
-final ConversionPlan resize = components.settings().appliesReplicaCounts ? ConversionPlan.resize(extent, policy, pool) : null;
-return resize == null || (plan != null && isPossible(plan)) ? plan : resize;
-}
+        final ConversionPlan resize =
+                components.settings().appliesReplicaCounts ? ConversionPlan.resize(extent, policy, pool) : null;
+        return resize == null || (plan != null && isPossible(plan)) ? plan : resize;
+    }
 
-private boolean isPossible(final ConversionPlan plan) { return plan.isResize() || components.disks().isTiered(); }
+    private boolean isPossible(final ConversionPlan plan) {
+        return plan.isResize() || components.disks().isTiered();
+    }
 
     /**
      * Restarts the pool's scan for extents to move down to the CAPACITY tier, because it skipped the least recently
@@ -225,7 +228,8 @@ private boolean isPossible(final ConversionPlan plan) { return plan.isResize() |
         try {
             final Extent extent = components.accounting().extent(id);
             final ConversionPlan plan = extent == null ? null : plan(extent);
-            if (extent == null || plan == null || !isPossible(plan)) { retries.forget(id);
+            if (extent == null || plan == null || !isPossible(plan)) {
+                retries.forget(id);
             } else if (plan.lane().equals(lane)) {
                 return conversions.offer(extent, plan, nowNs);
             } else {

@@ -1,35 +1,48 @@
 package io.stowage.client.keeper;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.stowage.sim.store.MemoryDisks.Disk;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import io.stowage.sim.store.MemoryTable;
-import io.stowage.sim.store.MemoryDisks.Name;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
-import io.stowage.sim.store.Store;
-import org.junit.jupiter.api.Test;
 import io.stowage.codecs.TroubleKind;
+import io.stowage.sim.store.MemoryDisks.Disk;
+import io.stowage.sim.store.MemoryDisks.Name;
+import io.stowage.sim.store.MemoryTable;
+import io.stowage.sim.store.Store;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class ReplicaCountTest extends StoreFixture {
     private ExtentPolicy policy = ExtentPolicy.NONE;
     private int saves;
     private boolean areSavesUncertain;
 
     private final class Table extends MemoryTable {
-        @Override public MemoryTable emptyLikeThis() { return new Table(); }
+        @Override
+        public MemoryTable emptyLikeThis() {
+            return new Table();
+        }
 
-        @Override public ExtentPolicy policy(final Extent extent) { return policy; }
+        @Override
+        public ExtentPolicy policy(final Extent extent) {
+            return policy;
+        }
 
-        @Override public void save(final Extent extent) throws IOException {
+        @Override
+        public void save(final Extent extent) throws IOException {
             final int turn = areSavesUncertain ? ++saves % 7 : 2;
-            if (turn != 0) { super.save(extent); }
-            if (turn == 0 || turn == 3) { throw new IllegalStateException("connection lost"); }
+            if (turn != 0) {
+                super.save(extent);
+            }
+            if (turn == 0 || turn == 3) {
+                throw new IllegalStateException("connection lost");
+            }
         }
     }
 
@@ -47,7 +60,8 @@ class ReplicaCountTest extends StoreFixture {
     private void awaitReplicas(final int count) {
         store.await("the count applies", () -> {
             store.assertNothingIsUnderCounted();
-            return store.table.extents().stream().allMatch(each -> each.segments().size() == count);
+            return store.table.extents().stream()
+                    .allMatch(each -> each.segments().size() == count);
         });
         store.awaitConsistent();
         assertThat(files()).hasSize(count * store.table.extents().size());
@@ -56,7 +70,9 @@ class ReplicaCountTest extends StoreFixture {
     private void assertNotApplied(final PolicyObstacle obstacle) {
         final Map<Name, Long> before = files();
         store.runFor(90_000);
-        assertThat(store.queries().troubles()).singleElement().matches(row -> row.kind() == TroubleKind.POLICY_NOT_APPLIED && row.expected() == obstacle.value());
+        assertThat(store.queries().troubles())
+                .singleElement()
+                .matches(row -> row.kind() == TroubleKind.POLICY_NOT_APPLIED && row.expected() == obstacle.value());
         assertThat(files()).isEqualTo(before);
     }
 
@@ -84,7 +100,8 @@ class ReplicaCountTest extends StoreFixture {
         want(ExtentPolicy.of(TWO).attachedTo(2));
         awaitReplicas(2);
 
-        assertThat(store.table.extents()).allSatisfy(each -> assertThat(each.currentChunks()).containsOnly(2, 4));
+        assertThat(store.table.extents())
+                .allSatisfy(each -> assertThat(each.currentChunks()).containsOnly(2, 4));
         assertThat(disks.copies).isEmpty();
     }
 
@@ -102,7 +119,9 @@ class ReplicaCountTest extends StoreFixture {
     @Test
     void shouldDropNothingWhileANodeIsClearedToStop() {
         writeOne(THREE);
-        store.await("it may stop", () -> store.checkStop(1, StopMode.HOLD, List.of(1)).answer() == StopAnswer.YES);
+        store.await(
+                "it may stop",
+                () -> store.checkStop(1, StopMode.HOLD, List.of(1)).answer() == StopAnswer.YES);
 
         want(ExtentPolicy.of(TWO));
         store.runFor(30_000);

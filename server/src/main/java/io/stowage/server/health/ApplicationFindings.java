@@ -75,8 +75,11 @@ final class ApplicationFindings {
                 policies(rows, "its node or zone does not exist, or has no chunk")
                         .withHint(
                                 "change the attached node or preferred zone of those volumes; the extent manager's log names one");
-            case REDUNDANCY -> policies(rows, "existing extents keep their replica count or erasure code").withHint("enable applyReplicaCounts in the extent manager; for another erasure code, copy the volume or restore its policy");
-default -> policies(rows, "the extent manager's log has the cause");
+            case REDUNDANCY ->
+                policies(rows, "existing extents keep their replica count or erasure code")
+                        .withHint(
+                                "enable applyReplicaCounts in the extent manager; for another erasure code, copy the volume or restore its policy");
+            default -> policies(rows, "the extent manager's log has the cause");
         };
     }
 
