@@ -246,7 +246,7 @@ public enum HealthCode {
             Level.WARN),
     /** An extent manager cannot apply the storage policies of some extents. */
     POLICY_NOT_APPLIED(
-            "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: the feature level is below 4, its daemons cannot convert extents, the space is refused, a conversion would lower the spread, or their node or zone no longer exists.",
+            "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: the feature level is below 4, its daemons cannot convert extents, the space is refused, a conversion would lower the spread, they keep their replica count or erasure code, or their node or zone no longer exists.",
             "remove the obstacle that the finding names, or change the policies",
             Level.WARN),
     SEGMENTS_STALE(
