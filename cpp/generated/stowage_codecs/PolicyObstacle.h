@@ -37,6 +37,7 @@ public:
         REFUSED = static_cast<std::uint8_t>(3),
         SPREAD = static_cast<std::uint8_t>(4),
         UNKNOWN_LOCATION = static_cast<std::uint8_t>(5),
+        REDUNDANCY = static_cast<std::uint8_t>(6),
         SBE_UNKNOWN = static_cast<std::uint8_t>(255),
         NULL_VALUE = static_cast<std::uint8_t>(255)
     };
@@ -51,6 +52,7 @@ public:
             case static_cast<std::uint8_t>(3): return REFUSED;
             case static_cast<std::uint8_t>(4): return SPREAD;
             case static_cast<std::uint8_t>(5): return UNKNOWN_LOCATION;
+            case static_cast<std::uint8_t>(6): return REDUNDANCY;
             case static_cast<std::uint8_t>(255): return NULL_VALUE;
         }
 
@@ -67,6 +69,7 @@ public:
             case REFUSED: return "REFUSED";
             case SPREAD: return "SPREAD";
             case UNKNOWN_LOCATION: return "UNKNOWN_LOCATION";
+            case REDUNDANCY: return "REDUNDANCY";
             case NULL_VALUE: return "NULL_VALUE";
         }
 
