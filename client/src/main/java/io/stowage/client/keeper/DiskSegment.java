@@ -40,4 +40,9 @@ record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation,
     boolean isOtherShard(final Extent entry) {
         return shard != NO_SHARD && entry.kind().dataShards() > 0 && shard != entry.indexOf(chunk);
     }
+
+    /** Returns whether its listed shard index does not exist in this kind. */
+    boolean contradicts(final ExtentKind kind) {
+        return shard >= (kind.dataShards() == 0 ? 1 : kind.segments());
+    }
 }

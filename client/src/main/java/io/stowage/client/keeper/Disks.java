@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 public interface Disks {
     /**
      * Durably writes a segment to its destination. Use {@link Copy#inBlocks} to let writes continue. Otherwise they
-     * must either wait ({@link ExtentKeeper#isCopying}) or also reach the destination.
+     * must either wait ({@link ExtentKeeper#isCopying}) or also reach the destination, with the copy's fencing token.
      *
      * @param copy the segment, its sources and its destination.
      * @return the generation of the new segment. If the extent's generation is higher by then, the segment is copied

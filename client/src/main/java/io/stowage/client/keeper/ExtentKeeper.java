@@ -332,7 +332,8 @@ public final class ExtentKeeper implements AutoCloseable {
     /**
      * Makes a {@link #lostExtents lost} extent readable again from its stale segments, <b>which may lack acknowledged
      * writes</b>. The segments with the highest listed generation that enough of them share become current, and the
-     * others stale. Call it only if the lost disks will not return.
+     * others stale. Call it only if the lost disks will not return. If a {@link TableRebuild} has found only
+     * generation 0, the extent becomes unwritten.
      *
      * @param id the extent id.
      * @return false if nothing changed: the extent is not lost, is being written or copied, has too few such segments,

@@ -52,8 +52,8 @@ final class ListedLayout {
 
     boolean hasDoubtfulIndexes() {
         return listed.stream()
-                .anyMatch(each -> each.generation() >= generation
-                        && (isCoded() ? each.shard() < 0 || each.shard() >= kind.segments() : each.shard() > 0));
+                .anyMatch(each ->
+                        each.generation() >= generation && (each.contradicts(kind) || (isCoded() && each.shard() < 0)));
     }
 
     private boolean isCoded() {

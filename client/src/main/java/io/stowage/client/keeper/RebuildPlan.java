@@ -34,7 +34,8 @@ public final class RebuildPlan {
      *
      * @param id the extent id.
      * @param outcome how the disks compare with the table.
-     * @param extent the entry to store, or null if its kind is unknown. If it is ambiguous or missing, all of its
+     * @param extent the entry to store, or null if its kind is unknown; it is then among the
+     *     {@link ExtentKeeper#unknownExtents unknown extents}, whose reads you must fail. If it is ambiguous or missing, all of its
      *     segments are stale, so the keeper lists it as {@link ExtentKeeper#lostExtents lost}.
      * @param reason why it is ambiguous or missing; otherwise empty.
      */
@@ -45,12 +46,18 @@ public final class RebuildPlan {
     private final @Nullable TableIdentity identity;
     private final List<Entry> entries;
     private final List<Integer> unlisted;
+    private final int listedChunks;
+    private final long surplus;
 
     RebuildPlan(
             final ExtentTable table,
             final @Nullable TableIdentity identity,
             final List<Entry> entries,
-            final List<Integer> unlisted) {
+            final List<Integer> unlisted,
+            final int listedChunks,
+            final long surplus) {
+        this.listedChunks = listedChunks;
+        this.surplus = surplus;
         this.table = table;
         basis = table.loadTableIdentity();
         this.identity = identity;
@@ -68,7 +75,8 @@ public final class RebuildPlan {
         return entries.stream().filter(entry -> entry.outcome == outcome).toList();
     }
 
-    /** {@return the ids of the chunks that did not answer, including lost ones that have not been removed} */
+    /** {@return the ids of the chunks that did not answer, including lost ones that have not been removed} A chunk also counts if it
+     * lists nothing although it should, as when it is not mounted, or if the server may have forgotten it. */
     public List<Integer> unlistedChunks() {
         return unlisted;
     }
@@ -86,6 +94,7 @@ public final class RebuildPlan {
 
     /**
      * Applies the plan although chunks did not answer. <b>Extents and writes that only they hold are given up.</b>
+     * Ambiguous extents stay unreadable until {@link ExtentKeeper#salvage}.
      *
      * @param chunks the ids of all {@link #unlistedChunks}, as confirmed by an operator.
      * @throws IOException if the table fails.
@@ -125,6 +134,7 @@ public final class RebuildPlan {
                     .filter(entry -> !entry.reason.isEmpty())
                     .forEach(entry -> text.append("  extent " + entry.id + ": " + entry.reason + '\n'));
         }
-        return text + "chunks that did not answer: " + (unlisted.isEmpty() ? "none" : unlisted);
+        return text + "surplus segments that the keeper will delete: " + surplus + "\nchunks listed: " + listedChunks
+                + "\nchunks that did not answer: " + (unlisted.isEmpty() ? "none" : unlisted);
     }
 }

@@ -41,15 +41,16 @@ final class RebuildRules {
     private final Map<ExtentKind, ExtentKind> sharedKinds = new HashMap<>();
     private final List<ChunkRow> chunks;
     private final Set<Integer> existing;
-    private final List<Integer> unlisted;
+    private final Set<Integer> unlisted;
     private final boolean hasUniqueGenerations;
     private final int writeQuorum;
     private int nextChunk;
+    private long surplus;
 
     RebuildRules(
             final TableRebuild.Kinds kinds,
             final List<ChunkRow> chunks,
-            final List<Integer> unlisted,
+            final Set<Integer> unlisted,
             final boolean hasUniqueGenerations,
             final int writeQuorum) {
         this.kinds = kinds;
@@ -60,13 +61,18 @@ final class RebuildRules {
         this.writeQuorum = writeQuorum;
     }
 
+    /** Returns the number of up-to-date segments beyond their kind's count. Many suggest a wrong kind. */
+    long surplus() {
+        return surplus;
+    }
+
     Entry decide(final long id, final @Nullable Extent known, final List<Listed> listed) {
         final List<Listed> written =
                 listed.stream().filter(each -> each.generation() > 0).toList();
         if (written.isEmpty() && known != null) {
             return known.generation() == 0
-                    ? unwritten(known, known)
-                    : unreadable(Outcome.MISSING, known, known, "no disk has its data");
+                    ? unwritten(known)
+                    : unreadable(Outcome.MISSING, onlyOn(unlisted, known, true), known, "no disk has its data");
         }
         final List<ListedLayout> layouts = new ArrayList<>();
         for (final Tier tier : List.of(Tier.CAPACITY, Tier.PERFORMANCE)) {
@@ -79,12 +85,12 @@ final class RebuildRules {
                             && inTier.getFirst().segment.isInTierOf(known)
                     ? known
                     : null;
-            final ExtentKind kind = inTier.isEmpty() ? null : kindOf(inTier.getFirst().segment, before);
+            final ExtentKind kind = inTier.isEmpty() ? null : kindOf(inTier, before);
             if (kind != null) {
                 layouts.add(new ListedLayout(
                         id,
                         kind,
-                        before,
+                        before != null && before.kind().isEncodedLike(kind) ? before : null,
                         inTier.stream()
                                 .filter(Listed::hasOwnId)
                                 .map(Listed::segment)
@@ -101,17 +107,30 @@ final class RebuildRules {
                             "its kind is unknown, or the application and the table disagree about it");
         }
         final ListedLayout best = Collections.max(layouts, BEST);
-        return written.isEmpty() ? unwritten(best.toExtent(), null) : judge(best, known, written);
+        if (written.isEmpty()) {
+            return best.lacking() == 0
+                    ? readable(best.toExtent(), null)
+                    : unreadable(
+                            Outcome.MISSING,
+                            best.toExtent(),
+                            null,
+                            "only unfinished copies remain, or it was never written");
+        }
+        return judge(best, known, written);
     }
 
     /** Returns null if the kind is unknown, or if the application and the table would read the segments differently. */
-    private @Nullable ExtentKind kindOf(final DiskSegment segment, final @Nullable Extent known) {
+    private @Nullable ExtentKind kindOf(final List<Listed> listed, final @Nullable Extent known) {
+        final DiskSegment segment = listed.getFirst().segment;
         final ExtentKind given = kinds.kindOf(segment.extent(), segment.tierOrDefault());
         if (given == null || (segment.tier() != null && segment.tier() != given.tier())) {
             return known == null ? null : known.kind();
         }
         final ExtentKind shared = sharedKinds.computeIfAbsent(given, first -> first);
-        final ExtentKind stored = known == null ? shared : known.kind();
+        final ExtentKind stored =
+                known == null || listed.stream().anyMatch(each -> each.segment.contradicts(known.kind()))
+                        ? shared
+                        : known.kind();
         return !stored.isEncodedLike(given) ? null : given.segments() > stored.segments() ? shared : stored;
     }
 
@@ -136,17 +155,53 @@ final class RebuildRules {
                     extent,
                     known,
                     "too few segments of a newer write remain, and it may have been acknowledged");
-        } else if (Math.min(unlisted.size(), layout.lacking()) >= quorum) {
+        } else if (Math.min(unlisted.size(), layout.lacking()) >= quorum || isOnlyOnUnlisted(known)) {
             return unreadable(
                     Outcome.AMBIGUOUS, extent, known, "the chunks that did not answer may have a newer write");
-        } else if (!hasUniqueGenerations
-                && written.stream()
-                        .anyMatch(each ->
-                                each.generation() == extent.generation() && !each.segment.isCurrentIn(extent))) {
+        }
+        final long leftovers = written.stream()
+                .filter(each -> each.generation() == extent.generation() && !each.segment.belongsTo(extent))
+                .count();
+        if (leftovers > 0 && !hasUniqueGenerations) {
             return unreadable(
                     Outcome.AMBIGUOUS, extent, known, "a leftover has the same generation as its current segments");
         }
-        return readable(extent, known);
+        surplus += leftovers;
+        return readable(withKnownDamage(extent, known), known);
+    }
+
+    private boolean isOnlyOnUnlisted(final @Nullable Extent known) {
+        return known != null && !known.currentChunks().isEmpty() && unlisted.containsAll(known.currentChunks());
+    }
+
+    /** Keeps the table's stale marks if nothing was written since: a damaged segment has its siblings' generation. */
+    private static Extent withKnownDamage(final Extent extent, final @Nullable Extent known) {
+        if (known == null
+                || known.generation() != extent.generation()
+                || known.currentChunks().isEmpty()) {
+            return extent;
+        }
+        final Extent marked = new Extent(
+                extent.id(),
+                extent.kind(),
+                extent.generation(),
+                extent.segments().stream()
+                        .map(each -> new Segment(
+                                each.chunk(),
+                                each.isStale() || known.segments().contains(new Segment(each.chunk(), true))))
+                        .toList());
+        return marked.currentChunks().size() < extent.kind().needed() ? extent : marked;
+    }
+
+    /** Returns the extent with its segments on these chunks stale or not, and all others vacant. */
+    private static Extent onlyOn(final Set<Integer> kept, final Extent extent, final boolean areStale) {
+        return new Extent(
+                extent.id(),
+                extent.kind(),
+                extent.generation(),
+                extent.segments().stream()
+                        .map(each -> kept.contains(each.chunk()) ? new Segment(each.chunk(), areStale) : Segment.VACANT)
+                        .toList());
     }
 
     private static long minGeneration(final @Nullable Extent known) {
@@ -165,30 +220,14 @@ final class RebuildRules {
     /** Returns an entry without a current segment. With no entry at all, applications would read zeros. */
     private Entry unreadable(
             final Outcome outcome, final Extent layout, final @Nullable Extent known, final String reason) {
-        final List<Segment> segments = layout.segments().stream()
-                .map(each -> existing.contains(each.chunk()) ? new Segment(each.chunk(), true) : Segment.VACANT)
-                .toList();
         return new Entry(
-                layout.id(), outcome, new Extent(layout.id(), layout.kind(), minGeneration(known), segments), reason);
+                layout.id(), outcome, onlyOn(existing, layout, true).withGeneration(minGeneration(known)), reason);
     }
 
     /** An extent without data can be anywhere. If its chunks are gone, it gets just enough others to be repaired. */
-    private Entry unwritten(final Extent layout, final @Nullable Extent known) {
-        final ExtentKind kind = layout.kind();
-        Extent extent = new Extent(
-                layout.id(),
-                kind,
-                0,
-                layout.segments().stream()
-                        .map(each -> existing.contains(each.chunk()) && !unlisted.contains(each.chunk())
-                                ? new Segment(each.chunk(), false)
-                                : Segment.VACANT)
-                        .toList());
-        if (Math.min(unlisted.size(), kind.segments() - extent.currentChunks().size())
-                >= Math.max(writeQuorum, kind.needed())) {
-            return unreadable(
-                    Outcome.AMBIGUOUS, layout, known, "the chunks that did not answer may have its first write");
-        }
+    private Entry unwritten(final Extent known) {
+        final ExtentKind kind = known.kind();
+        Extent extent = onlyOn(existing, known, false);
         for (int i = 0; i < chunks.size() && extent.currentChunks().size() < kind.needed(); i++) {
             nextChunk = (nextChunk + 1) % chunks.size();
             final ChunkRow chunk = chunks.get(nextChunk);

@@ -226,7 +226,13 @@ final class SiblingCheck {
         generations.keySet().removeIf(listings::isUnresponsive);
         final long agreed =
                 highestShared(List.copyOf(generations.values()), extent.kind().needed());
-        if (agreed <= 0
+        final List<DiskSegment> strays = listings.strays(extent.id()).stream()
+                .map(stray -> stray.segment)
+                .toList();
+        final boolean mayBeUnwritten =
+                extent.currentChunks().isEmpty() && strays.stream().allMatch(each -> each.generation() == 0);
+        if (agreed < (mayBeUnwritten ? 0 : 1)
+                || strays.stream().anyMatch(each -> each.isInTierOf(extent) && each.contradicts(extent.kind()))
                 || !extent.segments().stream()
                         .map(Segment::chunk)
                         .allMatch(chunk -> chunks.isLost(chunk) || listings.awaitListing(chunk, 0))) {

@@ -14,8 +14,11 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.TableVersions;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -23,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -148,22 +152,31 @@ public final class TableRebuild {
         final Optional<EmRow> before = manager(server, sender);
         final TableIdentity identity = nextIdentity(
                 server, sender, new SplittableRandom(session.nanoClock().nanoTime()).nextLong());
-        final List<ChunkRow> chunks = server.chunks().stream()
+        final List<ChunkRow> registered = server.chunks();
+        final List<ChunkRow> chunks = registered.stream()
                 .filter(chunk -> chunk.adminState() != AdminState.REMOVED)
                 .toList();
         final Long2ObjectHashMap<List<Listed>> listed = new Long2ObjectHashMap<>();
-        final List<Integer> unlisted = listAll(session, chunks, listed);
+        final Map<Integer, Boolean> hasSegments = listAll(session, chunks, listed);
         if (!before.map(EmRow::lastSeenMs).equals(manager(server, sender).map(EmRow::lastSeenMs))) {
             throw new StowageException(
                     "extent manager " + sender + " is running; stop it and its standby before a rebuild");
         }
         if (listed.isEmpty()
-                && unlisted.isEmpty()
+                && hasSegments.size() == chunks.size()
                 && (before.isEmpty() || before.get().reportedBytes() > 0)) {
             throw new StowageException("no disk lists a segment of extent manager " + sender
                     + "; check its id, the cluster and the disks' mounts");
         }
-        table.extents().forEach(extent -> listed.putIfAbsent(extent.id(), List.of()));
+        final Collection<Extent> stored = table.extents();
+        stored.forEach(extent -> listed.putIfAbsent(extent.id(), List.of()));
+        final Set<Integer> unlisted = forgottenChunks(
+                stored, registered, before.isPresent() && before.get().lastVersion() > 0);
+        chunks.stream()
+                .map(ChunkRow::chunk)
+                .filter(id -> !hasSegments.containsKey(id)
+                        || (!hasSegments.get(id) && shouldHaveSegments(server, sender, id)))
+                .forEach(unlisted::add);
         final RebuildRules rules = new RebuildRules(kinds, chunks, unlisted, hasUniqueGenerations, writeQuorum);
         final List<RebuildPlan.Entry> entries = new ArrayList<>(listed.size());
         for (final long id :
@@ -174,7 +187,26 @@ public final class TableRebuild {
                 entries.add(rules.decide(id, known, segments));
             }
         }
-        return new RebuildPlan(table, identity, entries, unlisted);
+        return new RebuildPlan(table, identity, entries, List.copyOf(unlisted), hasSegments.size(), rules.surplus());
+    }
+
+    /** Returns the table's chunks that the server may have forgotten in a restore or a loss of its state, rather than removed. */
+    private static Set<Integer> forgottenChunks(
+            final Collection<Extent> stored, final List<ChunkRow> registered, final boolean hasReport) {
+        final int lastKnown =
+                hasReport && !registered.isEmpty() ? registered.getLast().chunk() : 0;
+        final Set<Integer> forgotten = stored.stream()
+                .flatMap(extent -> extent.segments().stream())
+                .map(Segment::chunk)
+                .filter(id -> id > lastKnown)
+                .collect(Collectors.toCollection(TreeSet::new));
+        registered.forEach(chunk -> forgotten.remove(chunk.chunk()));
+        return forgotten;
+    }
+
+    /** An unmounted disk looks like an empty one. */
+    private static boolean shouldHaveSegments(final BlockingQueries server, final int sender, final int chunk) {
+        return server.holders(chunk).stream().anyMatch(row -> row.em() == sender && row.segments() > 0);
     }
 
     private static Optional<EmRow> manager(final BlockingQueries server, final int sender) {
@@ -205,13 +237,13 @@ public final class TableRebuild {
                         random));
     }
 
-    /** Collects the segments by extent, and returns the chunks that did not answer. */
-    private List<Integer> listAll(
+    /** Collects the segments by extent, and returns for each chunk that answered whether it has any. */
+    private Map<Integer, Boolean> listAll(
             final SessionContext session, final List<ChunkRow> chunks, final Long2ObjectHashMap<List<Listed>> listed) {
         final NanoClock clock = session.nanoClock();
         final Iterator<ChunkRow> waiting = chunks.iterator();
         final List<Listing> running = new ArrayList<>();
-        final Set<Integer> unlisted = new TreeSet<>();
+        final Map<Integer, Boolean> hasSegments = new HashMap<>();
         final long startNs = clock.nanoTime();
         while (waiting.hasNext() || !running.isEmpty() || clock.nanoTime() - startNs < WATCH_NS) {
             while (waiting.hasNext() && running.size() < MAX_CONCURRENT) {
@@ -229,17 +261,16 @@ public final class TableRebuild {
             running.removeAll(ended);
             for (final Listing listing : ended) {
                 if (listing.segments.state() == Future.State.SUCCESS) {
+                    hasSegments.put(listing.chunk, listing.segments.join().hasNext());
                     listing.segments
                             .join()
                             .forEachRemaining(
                                     segment -> listed.computeIfAbsent(segment.extent(), id -> new ArrayList<>(3))
                                             .add(new Listed(listing.chunk, segment)));
-                } else {
-                    unlisted.add(listing.chunk);
                 }
             }
             session.idleStrategy().idle(ended.size());
         }
-        return List.copyOf(unlisted);
+        return hasSegments;
     }
 }

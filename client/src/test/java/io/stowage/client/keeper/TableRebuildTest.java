@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.keeper.RebuildPlan.Outcome;
 import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.MemoryDisks.Name;
 import io.stowage.sim.store.MemoryTable;
@@ -76,8 +77,8 @@ class TableRebuildTest extends StoreFixture {
     void shouldRebuildFromNothingAndRepairWhatIsLacking() throws IOException {
         store.fill(10, THREE);
         addDisks(2);
-        disks.of(1).files.clear();
-        disks.of(2).files.clear();
+        disks.of(1).files.keySet().removeIf(name -> name.extent() > 1);
+        disks.of(2).files.keySet().removeIf(name -> name.extent() > 2);
         final MemoryTable lost = store.table.asOnDisk();
 
         final RebuildPlan plan = plan(rebuild(empty, THREE));
@@ -104,6 +105,7 @@ class TableRebuildTest extends StoreFixture {
         final RebuildPlan plan = plan(rebuild(backup, null));
 
         assertThat(plan.entries(Outcome.MOVED)).hasSize(6);
+        assertThat(plan.unlistedChunks()).isEmpty();
         applyAndSettle(plan, backup);
         assertThat(backup.extents())
                 .allSatisfy(each -> assertThat(each.currentChunks()).containsOnly(4, 5, 6));
@@ -235,7 +237,8 @@ class TableRebuildTest extends StoreFixture {
 
         assertKeptAndLost(plan(rebuild(backup, TWO)), backup, Outcome.AMBIGUOUS, "disagree");
         assertKeptAndLost(plan(rebuild(empty, TWO)), empty, Outcome.AMBIGUOUS, "do not fit");
-        applyAndSettle(plan(rebuild(backup, CODED)), backup);
+        assertThat(store.keeper.salvage(1, store.nowNs())).isFalse();
+        applyAndSettle(plan(rebuild(empty, CODED)), empty);
     }
 
     @Test
@@ -254,5 +257,79 @@ class TableRebuildTest extends StoreFixture {
         assertThat(plan.toString()).contains("ambiguous: 1", "its kind is unknown");
         assertThat(start(empty)).isEqualTo(Reason.NONE);
         assertThat(store.keeper.unknownExtents()).containsExactly(1L);
+    }
+
+    @Test
+    void shouldNotTakeAnUnmountedDiskForAnEmptyOne() throws IOException {
+        final Disk newest = writeOne(TWO).getFirst();
+        store.awaitCounted();
+        newest.files.clear();
+
+        final RebuildPlan plan = plan(rebuild(empty, TWO));
+
+        assertThat(plan.unlistedChunks()).containsExactly(newest.chunk);
+        assertKeptAndLost(plan, empty, Outcome.AMBIGUOUS, "did not answer");
+    }
+
+    @Test
+    void shouldMissChunksThatTheServerHasForgotten() {
+        writeOne(THREE);
+        store.loseState();
+        store.register(1);
+
+        assertThat(plan(rebuild(store.table.asOnDisk(), THREE)).unlistedChunks())
+                .containsExactly(2, 3);
+    }
+
+    @Test
+    void shouldNotServeLeftoversInPlaceOfSilentReplicas() {
+        addDisks(1);
+        writeOne(TWO).forEach(disk -> disks.unlisted.add(disk.chunk));
+        spare().put(1, 1);
+        spare().put(1, 1);
+
+        assertThat(plan(rebuild(store.table.asOnDisk(), TWO)).entries(Outcome.AMBIGUOUS))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldKeepTheMarkOfADamagedReplica() throws IOException {
+        markStale(writeOne(THREE).getFirst());
+
+        assertThat(plan(rebuild(store.table.asOnDisk(), THREE)).entries(Outcome.UNCHANGED))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldShowWhatTooSmallAKindWouldDelete() {
+        store.fill(5, THREE);
+
+        assertThat(plan(rebuild(empty, TWO)).toString()).contains("will delete: 5\nchunks listed: 3");
+    }
+
+    @Test
+    void shouldNotTakeAnUnfinishedCopyForAnUnwrittenExtent() throws IOException {
+        disks.of(1).put(1, 0);
+
+        assertKeptAndLost(plan(rebuild(empty, THREE)), empty, Outcome.MISSING, "unfinished");
+        assertThat(store.keeper.salvage(1, store.nowNs())).isTrue();
+        store.awaitConsistent();
+    }
+
+    @Test
+    void shouldRepairAndRemoveDisksDespiteManyExtentsThatWereDeletedSinceTheBackup() throws IOException {
+        store.fill(1, THREE);
+        final MemoryTable backup = store.table.asOnDisk();
+        for (int id = 2; id < 300; id++) {
+            backup.save(new Extent(id, THREE, 1, store.extent(1).segments()));
+        }
+        addDisks(1);
+        plan(rebuild(backup, THREE)).apply();
+        start(backup);
+
+        drain(1);
+
+        store.await("it is removed", () -> store.server.completeRemoval(store.operator, 1, false) == ResultCode.OK);
+        assertThat(store.keeper.lostExtents()).hasSize(298);
     }
 }

@@ -41,7 +41,8 @@ record Rebuilder(History history, Cluster cluster, DataOracle oracle, Applicatio
         try {
             if (oracle.isTracked(entry.id())) {
                 oracle.require(
-                        history.faults.containsKey("disk destroyed")
+                        entry.reason().contains("did not answer")
+                                || history.faults.containsKey("disk destroyed")
                                 || history.faults.containsKey("disk rolled back")
                                 || (history.faults.containsKey("interrupted write")
                                         && application
