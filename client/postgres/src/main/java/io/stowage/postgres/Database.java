@@ -135,6 +135,12 @@ final class Database implements SqlDatabase {
     }
 
     @Override
+    public String uniqueName() throws SQLException {
+        return this + " with ID "
+                + query("SELECT table_id FROM writer", row -> row.getString(1)).getFirst();
+    }
+
+    @Override
     public String toString() {
         return context.toString();
     }

@@ -111,7 +111,7 @@ public final class PostgresExtentTable extends SqlExtentTable {
             return this;
         }
 
-        /** Sets what a standby checks before it takes an expired lease, such as that it can reach Stowage. */
+        /** Sets what {@code acquire} checks before it takes the table, such as that it can reach Stowage. */
         public Context takeOverIf(final BooleanSupplier condition) {
             takeOverIf = Objects.requireNonNull(condition);
             return this;

@@ -2,6 +2,7 @@ package io.stowage.postgres;
 
 import io.stowage.client.sql.SqlDatabase;
 import java.sql.SQLException;
+import java.util.UUID;
 
 /** Creates and checks the SQL tables, within the caller's transaction. */
 final class Schema {
@@ -24,9 +25,9 @@ final class Schema {
         }
         session.execute("""
                 CREATE TABLE lease (token TEXT PRIMARY KEY, name TEXT NOT NULL, expires TIMESTAMPTZ);
-                CREATE TABLE writer (token TEXT PRIMARY KEY, sequence BIGINT NOT NULL, format INTEGER NOT NULL);
+                CREATE TABLE writer (token TEXT PRIMARY KEY, sequence BIGINT NOT NULL, format INTEGER NOT NULL, table_id UUID NOT NULL);
                 INSERT INTO lease VALUES ('', '', NULL);
-                INSERT INTO writer VALUES ('', 0, ?)""", FORMAT);
+                INSERT INTO writer VALUES ('', 0, ?, ?)""", FORMAT, UUID.randomUUID());
         return true;
     }
 

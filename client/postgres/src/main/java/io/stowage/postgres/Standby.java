@@ -65,7 +65,11 @@ final class Standby {
             watchedSinceMs = lease.nowMs;
         }
         if (lease.isFree) {
-            return true;
+            final boolean isFit = !waitsForever || context.takeOverIf.getAsBoolean();
+            if (!isFit) {
+                report("standby: the table has no owner, but the condition for a takeover does not hold");
+            }
+            return isFit;
         }
         if (!waitsForever && before != null && before.expiresMs != lease.expiresMs) {
             throw new SQLException("it is in use by " + lease.owner);
@@ -75,7 +79,7 @@ final class Standby {
             return false;
         }
         report("standby: the lease of " + lease.owner + " has expired");
-        return context.takeOverIf.getAsBoolean();
+        return !waitsForever || context.takeOverIf.getAsBoolean();
     }
 
     private Observation observe(final boolean isFirst) throws SQLException {

@@ -60,6 +60,7 @@ class PostgresExtentTableTest extends PostgresFixture {
                 assertThatThrownBy(change::execute).isInstanceOf(UncheckedIOException.class);
                 assertThatIOException().isThrownBy(() -> table.save(extent(5, 1)));
                 assertThat(table.extents()).containsExactly(extent(2, 1));
+                assertThat(table.wasDeleted(9)).as("needs no query").isFalse();
                 proxy.network = Network.UP;
                 await(() -> isReachable(table));
             }
@@ -179,6 +180,14 @@ class PostgresExtentTableTest extends PostgresFixture {
             assertThat(back.wasDeleted(0)).isTrue();
             assertThat(back.properties()).isEqualTo(Map.of("volume", "1"));
             assertThat(back.loadTableIdentity()).isEqualTo(IDENTITY);
+        }
+        server.program("psql", "-c", "DROP SCHEMA " + schema + " CASCADE").runChecked();
+        PostgresExtentTable.create(direct());
+        try (var source = SqliteExtentTable.openExisting(directory);
+                var namesake = open(direct())) {
+            assertThatIOException()
+                    .isThrownBy(() -> namesake.importFrom(source))
+                    .withMessageContaining("was moved to");
         }
     }
 }

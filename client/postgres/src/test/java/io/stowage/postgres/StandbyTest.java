@@ -121,6 +121,8 @@ class StandbyTest extends PostgresFixture {
                     .hasMessageContaining("taken over");
             standby.get().close();
             assertThat(checks).hasValueGreaterThan(2);
+            acquire(direct().takeOverIf(() -> checks.decrementAndGet() <= 0)).close();
+            assertThat(checks).as("a released lease is checked too").hasValueLessThan(1);
         }
     }
 

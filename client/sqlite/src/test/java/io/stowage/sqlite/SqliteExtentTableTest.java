@@ -75,6 +75,9 @@ class SqliteExtentTableTest {
             table.remove(20);
             assertThat(table.wasDeleted(20)).isFalse();
         }
+        try (SqliteExtentTable table = SqliteExtentTable.open(directory)) {
+            assertThat(ids).allMatch(table::wasDeleted);
+        }
     }
 
     @Test

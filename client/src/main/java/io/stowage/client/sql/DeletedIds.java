@@ -1,6 +1,7 @@
 package io.stowage.client.sql;
 
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 
 /** The IDs of deleted extents, as a bounded number of ranges. The range that changed longest ago is forgotten first. */
@@ -15,9 +16,28 @@ final class DeletedIds {
     private final SqlDatabase database;
     private final int maxRanges;
 
+    /** The sorted bounds of the ranges at startup, and the span of the IDs that were added since. */
+    private long[] loadedBounds = {};
+
+    private Range added = new Range(Long.MAX_VALUE, Long.MIN_VALUE);
+
     DeletedIds(final SqlDatabase database, final int maxRanges) {
         this.database = database;
         this.maxRanges = maxRanges;
+    }
+
+    void load() throws SQLException {
+        loadedBounds = database
+                .query("SELECT low, high FROM deleted ORDER BY low", row -> new long[] {row.getLong(1), row.getLong(2)})
+                .stream()
+                .flatMapToLong(Arrays::stream)
+                .toArray();
+    }
+
+    /** Rules out most IDs without a query. A rebuild asks about every extent that it finds. */
+    boolean mayContain(final long id) {
+        final int index = Arrays.binarySearch(loadedBounds, id);
+        return index >= 0 || (-index - 1) % 2 == 1 || (added.low <= id && id <= added.high);
     }
 
     boolean contains(final long id) throws SQLException {
@@ -40,6 +60,7 @@ final class DeletedIds {
 
     /** Adds an ID, within the caller's transaction. Adding it again changes nothing. */
     void add(final long id) throws SQLException {
+        added = new Range(Math.min(added.low, id), Math.max(added.high, id));
         final List<Range> below = id == Long.MIN_VALUE ? List.of() : rangeOf(id - 1);
         final List<Range> above = id == Long.MAX_VALUE ? List.of() : rangeOf(id + 1);
         final long low = below.isEmpty() ? id : below.getFirst().low;

@@ -41,6 +41,11 @@ public interface SqlDatabase extends Statements, Closeable {
     /** Runs statements that change nothing. */
     <T> T read(Query<T> query) throws IOException;
 
+    /** Returns a name that distinguishes this table from those in other databases, within the caller's transaction. */
+    default String uniqueName() throws SQLException {
+        return toString();
+    }
+
     /** Returns the statement that inserts or replaces a row. The first column is the primary key. */
     String upsert(String table, List<String> columns);
 

@@ -60,6 +60,7 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
         ExtentRows.readAll(database).forEach(extent -> extents.put(extent.id(), extent));
         database.query("SELECT key, value FROM properties", row -> Map.entry(row.getString(1), row.getString(2)))
                 .forEach(entry -> properties.put(entry.getKey(), entry.getValue()));
+        deleted.load();
         identity = IdentityRow.read(database);
         movedTo = database.query("SELECT destination FROM moved", row -> row.getString(1));
     }
@@ -106,8 +107,9 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
         final List<Long> ids = batch.stream().map(Extent::id).toList();
         commit(
                 () -> {
-                    deleted.requireAbsent(
-                            ids.stream().filter(id -> !extents.containsKey(id)).toList());
+                    deleted.requireAbsent(ids.stream()
+                            .filter(id -> !extents.containsKey(id) && deleted.mayContain(id))
+                            .toList());
                     ExtentRows.write(database, batch);
                 },
                 () -> rewrite(ids));
@@ -154,7 +156,7 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
     @Override
     public boolean wasDeleted(final long id) {
         try {
-            return !extents.containsKey(id) && database.read(() -> deleted.contains(id));
+            return !extents.containsKey(id) && deleted.mayContain(id) && database.read(() -> deleted.contains(id));
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure.getMessage(), failure);
         }
@@ -204,15 +206,19 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
      * keeper may be using either. If the call fails or is interrupted, repeat it.
      *
      * @param source keeps its contents, but from now on refuses changes and keepers.
-     * @throws IOException if this table has other contents, or either database fails.
+     * @throws IOException if this table has other contents, the source was moved elsewhere, or either database fails.
      */
     public void importFrom(final SqlExtentTable source) throws IOException {
         commit(() -> {}, () -> {});
+        final String destination = database.read(database::uniqueName);
+        if (!source.movedTo.isEmpty() && !source.movedTo.contains(destination)) {
+            throw source.moved();
+        }
         if (source.isEmpty()) {
             throw new IOException("there is nothing to import: " + source.database + " is empty");
         }
         if (!isEmpty()) {
-            if (source.movedTo.contains(database.toString())
+            if (source.movedTo.contains(destination)
                     && identity.equals(source.identity)
                     && properties.equals(source.properties)
                     && extents.keySet().equals(source.extents.keySet())) {
@@ -227,14 +233,14 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
                     clear();
                     ExtentRows.write(database, source.extents.values());
                     database.executeEach("INSERT INTO deleted VALUES (?, ?, ?)", deletions, row -> row);
+                    deleted.load();
                     for (final Map.Entry<String, String> property : source.properties.entrySet()) {
                         writeProperty(property.getKey(), property.getValue());
                     }
                     IdentityRow.write(database, source.identity);
                     // Before this commit, so that no crash leaves two usable tables.
-                    source.database.commit(
-                            () -> source.database.execute("INSERT INTO moved VALUES (?)", database.toString()));
-                    source.movedTo = List.of(database.toString());
+                    source.database.commit(() -> source.database.execute("INSERT INTO moved VALUES (?)", destination));
+                    source.movedTo = List.of(destination);
                 },
                 this::clear);
         extents.putAll(source.extents);
