@@ -4,6 +4,7 @@ import io.stowage.client.keeper.BlockCopier;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.FencingToken;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,12 @@ import java.util.function.Function;
 /**
  * Moves the data of a rebuild, a move or a change of tier, one block at a time, while the volume is being written.
  *
- * @param number increases with each copy, so that a daemon can refuse the late requests of an earlier one.
+ * @param token lets a daemon refuse the late requests of an earlier copy.
  * @param firstIndex the shard index of the first destination.
  */
 record Copier(
         Daemons daemons,
-        long number,
+        FencingToken token,
         Extent extent,
         List<Chunk> sources,
         ExtentKind target,
@@ -46,7 +47,7 @@ record Copier(
         final int width = extent.kind().needed();
         return onEach(
                         sources,
-                        chunk -> daemons.read(chunk, extent, (int) offset / width, length / width)
+                        chunk -> daemons.read(chunk, extent, (int) offset / width, length / width, token)
                                 .thenAccept(response -> {
                                     read.put(extent.indexOf(chunk.id()), response.body());
                                     generation.accumulateAndGet(Daemons.generation(response), Math::min);

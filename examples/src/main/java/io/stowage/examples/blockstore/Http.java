@@ -3,6 +3,7 @@ package io.stowage.examples.blockstore;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.stowage.client.StowageException;
+import io.stowage.client.keeper.FencedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -29,7 +30,7 @@ final class Http {
 
     /**
      * Starts a server. It responds with 400 to an invalid request, 409 to one that the current state does not allow,
-     * and 500 after an I/O failure.
+     * 412 to one that is fenced, and 500 after an I/O failure.
      */
     static HttpServer serve(final String ip, final int port, final Handler handler) throws IOException {
         System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -45,6 +46,9 @@ final class Http {
                 final boolean isInvalid = refused instanceof IllegalArgumentException;
                 status = isInvalid ? HttpURLConnection.HTTP_BAD_REQUEST : HttpURLConnection.HTTP_CONFLICT;
                 body = text(refused.getMessage() + "\n");
+            } catch (final FencedException fenced) {
+                status = HttpURLConnection.HTTP_PRECON_FAILED;
+                body = text(fenced.getMessage() + "\n");
             } catch (final IOException | UncheckedIOException | InterruptedException failure) {
                 status = HttpURLConnection.HTTP_INTERNAL_ERROR;
                 body = text(failure + "\n");

@@ -96,7 +96,7 @@ final class NbdServer {
 
     /** Reads or writes the range one extent at a time. Returns 0 or an NBD error code. */
     private int transfer(final Volume volume, final boolean isWrite, final long offset, final byte[] data)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         try {
             for (int done = 0, piece; done < data.length; done += piece) {
                 final long at = offset + done;
@@ -110,6 +110,8 @@ final class NbdServer {
             return 0;
         } catch (final StowageException | IOException | UncheckedIOException failure) {
             System.err.println(volume.name() + ": " + failure.getMessage());
+            // A replaced manager disconnects instead, so that the client can retry with its successor.
+            volumes.poll();
             return failure instanceof StowageException ? ENOSPC : EIO;
         }
     }

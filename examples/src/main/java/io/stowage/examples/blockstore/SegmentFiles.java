@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Stores the segments of one tier of a disk, one file per segment, in the directory {@code thin} or {@code thick}. Each
- * file holds the generation, followed by the data.
+ * file holds a {@link Header}, followed by the data.
  */
 final class SegmentFiles {
     private static final int HEADER_BYTES = Long.BYTES;
@@ -29,19 +29,34 @@ final class SegmentFiles {
      */
     private static final long THIN_BLOCK_BYTES = 256 << 10;
 
+    private static final int GENERATION_BITS = 56;
+
+    /**
+     * Stored as one byte with the shard index plus one, and seven with the generation (write version).
+     *
+     * @param shard -1 for a replica, and for a shard of a release before 0.6.
+     */
+    record Header(long generation, int shard) {}
+
     private final Path directory;
 
     SegmentFiles(final Path directory) {
         this.directory = directory;
     }
 
-    /** Returns the segment's generation (write version), or 0 if the segment does not exist. */
-    long generation(final String name) throws IOException {
-        if (!Files.exists(file(name))) {
-            return 0;
-        }
-        try (RandomAccessFile file = new RandomAccessFile(file(name).toFile(), "r")) {
-            return file.length() < HEADER_BYTES ? 0 : file.readLong();
+    /** Returns the segment's header, with generation 0 if the segment does not exist. */
+    Header header(final String name) throws IOException {
+        final byte[] bytes = read(name, -HEADER_BYTES, HEADER_BYTES);
+        final long bits =
+                bytes.length < HEADER_BYTES ? 0 : ByteBuffer.wrap(bytes).getLong();
+        return new Header(bits & ((1L << GENERATION_BITS) - 1), (int) (bits >>> GENERATION_BITS) - 1);
+    }
+
+    /** Stores the index of a current shard that has none. Its data and generation stay as they are. */
+    void addShardIndex(final String name, final int shard, final long minGeneration) throws IOException {
+        final Header stored = header(name);
+        if (stored.shard < 0 && stored.generation >= Math.max(1, minGeneration)) {
+            write(name, 0, new byte[0], new Header(stored.generation, shard));
         }
     }
 
@@ -61,9 +76,9 @@ final class SegmentFiles {
         }
     }
 
-    void write(final String name, final int offset, final byte[] data, final long generation) throws IOException {
+    void write(final String name, final int offset, final byte[] data, final Header header) throws IOException {
         try (FileChannel file = FileChannel.open(file(name), WRITE)) {
-            write(file, offset, data, generation);
+            write(file, offset, data, header);
         }
     }
 
@@ -71,7 +86,7 @@ final class SegmentFiles {
      * Creates or replaces a segment atomically, and preallocates {@code thickBytes}. A value of 0 creates a thin
      * segment.
      */
-    void create(final String name, final int thickBytes, final int offset, final byte[] data, final long generation)
+    void create(final String name, final int thickBytes, final int offset, final byte[] data, final Header header)
             throws IOException {
         final Path subdirectory = Files.createDirectories(directory.resolve(thickBytes > 0 ? "thick" : "thin"));
         final Path next = directory.resolve("next");
@@ -79,7 +94,7 @@ final class SegmentFiles {
             for (int at = 0; at < thickBytes; at += Copier.BLOCK_BYTES) {
                 put(file, HEADER_BYTES + at, ByteBuffer.allocate(Math.min(Copier.BLOCK_BYTES, thickBytes - at)));
             }
-            write(file, offset, data, generation);
+            write(file, offset, data, header);
         }
         Files.move(next, subdirectory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel names = FileChannel.open(subdirectory, READ)) {
@@ -115,10 +130,11 @@ final class SegmentFiles {
         return Files.exists(thick) ? thick : directory.resolve("thin").resolve(name);
     }
 
-    private static void write(final FileChannel file, final int offset, final byte[] data, final long generation)
+    private static void write(final FileChannel file, final int offset, final byte[] data, final Header header)
             throws IOException {
         put(file, HEADER_BYTES + offset, ByteBuffer.wrap(data));
-        put(file, 0, ByteBuffer.allocate(HEADER_BYTES).putLong(0, generation));
+        final long bits = ((header.shard + 1L) << GENERATION_BITS) | header.generation;
+        put(file, 0, ByteBuffer.allocate(HEADER_BYTES).putLong(0, bits));
         file.force(false);
     }
 

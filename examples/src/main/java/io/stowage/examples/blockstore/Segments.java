@@ -3,7 +3,8 @@ package io.stowage.examples.blockstore;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
-import io.stowage.sqlite.SqliteExtentTable;
+import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.sql.SqlExtentTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,16 +24,18 @@ import org.jspecify.annotations.Nullable;
  * marked stale in the table.
  */
 final class Segments {
-    private static final int WRITE_QUORUM = 2;
+    static final int WRITE_QUORUM = 2;
 
-    private final SqliteExtentTable table;
+    private final SqlExtentTable table;
     private final Daemons daemons;
     private final ExtentKeeper keeper;
+    private final Generations generations;
 
-    Segments(final SqliteExtentTable table, final Daemons daemons, final ExtentKeeper keeper) {
+    Segments(final SqlExtentTable table, final Daemons daemons, final ExtentKeeper keeper) {
         this.table = table;
         this.daemons = daemons;
         this.keeper = keeper;
+        generations = new Generations(table, System.currentTimeMillis());
     }
 
     /** Reads a range from the first up-to-date replica that responds, or returns null if none does. */
@@ -51,20 +54,20 @@ final class Segments {
         if (extent.generation() == 0) {
             return new byte[length];
         }
-        final var response = daemons.read(chunk, extent, offset, length);
+        final var response = daemons.read(chunk, extent, offset, length, keeper.fencingToken());
         return succeeds(response, extent, chunk) ? Arrays.copyOf(response.join().body(), length) : null;
     }
 
     /**
      * Writes to every segment that is not stale the data given for its chunk, and marks those stale that missed it.
-     * Returns false if fewer than two writes succeed, or if the extent cannot spare one of the others.
+     * Returns false if fewer than two writes succeed, one is fenced, or the extent cannot spare one of the others.
      */
-    boolean write(final Extent extent, final int offset, final Function<Chunk, byte[]> data) throws IOException {
-        // Based on the clock, so that a daemon can refuse the late request of a failed write or an earlier process.
-        final long generation = Math.max(extent.generation() + 1, System.currentTimeMillis() * 1_000);
+    boolean write(final Extent extent, final int offset, final Function<Chunk, byte[]> data, final FencingToken token)
+            throws IOException {
+        final long generation = generations.nextAbove(Math.max(extent.generation(), daemons.highestListed()));
         final Map<Chunk, CompletableFuture<?>> writes = new HashMap<>();
         for (final Chunk chunk : chunks(extent)) {
-            writes.put(chunk, daemons.write(chunk, extent, offset, data.apply(chunk), generation));
+            writes.put(chunk, daemons.write(chunk, extent, offset, data.apply(chunk), generation, token));
         }
         final List<Integer> missed = new ArrayList<>(extent.currentChunks());
         for (final Map.Entry<Chunk, CompletableFuture<?>> write : writes.entrySet()) {
@@ -72,7 +75,10 @@ final class Segments {
                 missed.remove(Integer.valueOf(write.getKey().id()));
             }
         }
-        if (extent.currentChunks().size() - missed.size() < WRITE_QUORUM) {
+        final boolean isFenced = writes.values().stream()
+                .anyMatch(write -> write.isCompletedExceptionally()
+                        && write.exceptionNow() instanceof Daemons.SupersededException);
+        if (isFenced || extent.currentChunks().size() - missed.size() < WRITE_QUORUM) {
             return false;
         }
         for (final int chunk : missed) {

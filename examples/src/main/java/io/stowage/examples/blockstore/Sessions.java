@@ -3,6 +3,8 @@ package io.stowage.examples.blockstore;
 import io.stowage.client.SessionContext;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.Role;
 import java.nio.file.Path;
 
 /** Configures the Stowage session of the volume service and the storage daemon. */
@@ -21,5 +23,14 @@ final class Sessions {
                 .errorHandler(Errors::report);
         final String ca = System.getProperty("tlsCa");
         return ca == null ? session : session.tls(new TlsConnector(new TlsFiles(Path.of(ca), null, null)));
+    }
+
+    static SessionContext ofManager(final String channel, final String secretsFile, final String id) {
+        return to(channel, secretsFile).embeddedDriver(true).senderId(Integer.parseInt(id));
+    }
+
+    /** Opens a session for queries, which does not replace a running manager. */
+    static BlockingOperator connect(final SessionContext manager) {
+        return BlockingOperator.connect(manager.role(Role.EXTENT_MANAGER), manager.connectTimeoutNs());
     }
 }

@@ -4,6 +4,7 @@ import static io.stowage.examples.blockstore.ErasureCode.SECTOR_BYTES;
 
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.FencingToken;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -46,7 +47,8 @@ final class Shards {
      * Encodes and writes the data. Returns false if too few shards respond. A write that covers part of a sector reads
      * the rest first.
      */
-    boolean write(final Extent extent, final int offset, final byte[] data) throws IOException {
+    boolean write(final Extent extent, final int offset, final byte[] data, final FencingToken token)
+            throws IOException {
         final int from = sectorStart(offset);
         final int length = sectorEnd(offset + data.length) - from;
         final byte[] sectors = length == data.length ? new byte[length] : read(extent, from, length);
@@ -55,7 +57,7 @@ final class Shards {
         }
         System.arraycopy(data, 0, sectors, offset - from, data.length);
         final byte[][] shards = ErasureCode.encode(sectors);
-        return segments.write(extent, from / 2, chunk -> shards[extent.indexOf(chunk.id())]);
+        return segments.write(extent, from / 2, chunk -> shards[extent.indexOf(chunk.id())], token);
     }
 
     private static int sectorStart(final int offset) {

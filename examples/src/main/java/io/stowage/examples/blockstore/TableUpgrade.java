@@ -17,13 +17,15 @@ import java.util.stream.Stream;
 final class TableUpgrade {
     private TableUpgrade() {}
 
-    static SqliteExtentTable open(final Path path) throws IOException {
+    static SqliteExtentTable open(final Path path, final boolean mayCreate) throws IOException {
         final Path old = Path.of(path + ".old");
         if (Files.isRegularFile(path)) {
             Files.move(path, old);
         }
-        final SqliteExtentTable table = SqliteExtentTable.open(path);
-        if (Files.exists(old)) {
+        final SqliteExtentTable table = mayCreate || Files.isRegularFile(old)
+                ? SqliteExtentTable.open(path)
+                : SqliteExtentTable.openExisting(path);
+        if (Files.isRegularFile(old)) {
             if (!table.properties().containsKey("imported")) {
                 replay(Files.readString(old), table);
                 table.setProperty("imported", "true");

@@ -36,6 +36,11 @@ record Volume(long id, String name, long bytes, VolumeType type) {
         return Long.parseLong(size.group(1)) << (20 + 10 * "MGT".indexOf(size.group(2)));
     }
 
+    @Override
+    public String toString() {
+        return name + " " + (bytes >> 20) + "M " + type;
+    }
+
     long extentAt(final long offset) {
         return (id << INDEX_BITS) + offset / EXTENT_BYTES;
     }

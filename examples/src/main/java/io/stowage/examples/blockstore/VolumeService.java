@@ -3,7 +3,9 @@ package io.stowage.examples.blockstore;
 import com.sun.net.httpserver.HttpExchange;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
-import io.stowage.sqlite.SqliteExtentTable;
+import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.EmRow;
+import io.stowage.client.sql.SqlExtentTable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -11,6 +13,8 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The extent manager of the block store. It serves volumes over NBD, and accepts management requests over HTTP:
@@ -21,13 +25,16 @@ import java.util.Locale;
  *  PUT    /NAME/10G/tiered  or pinned: see {@link VolumeType}
  *  PUT    /NAME/node/3      attaches the volume to the node with that ID; 0 detaches it
  *  DELETE /NAME
+ *  POST   /salvage/EXTENT   makes a lost extent readable from its newest remaining segments
  *  GET    /                 lists the volumes and the keeper's pending work
  * </pre>
+ *
+ * With a JDBC URL as its table, it waits as a standby until no other instance is active.
  */
 public final class VolumeService {
     private VolumeService() {}
 
-    /** Runs until the process is killed or the server refuses it permanently. */
+    /** Runs until the process is killed or replaced, or the server refuses it permanently. */
     public static void main(final String... args) throws InterruptedException {
         if (args.length != 6) {
             System.err.println("usage: VolumeService CHANNEL SECRETS ID TABLE NBD-PORT HTTP-PORT");
@@ -35,9 +42,7 @@ public final class VolumeService {
         }
         Errors.installUncaughtHandler();
         try {
-            final SessionContext session =
-                    Sessions.to(args[0], args[1]).embeddedDriver(true).senderId(Integer.parseInt(args[2]));
-            final Volumes volumes = open(session, Path.of(args[3]));
+            final Volumes volumes = open(() -> Sessions.ofManager(args[0], args[1], args[2]), args[3]);
             NbdServer.start(Integer.parseInt(args[4]), volumes);
             Http.serve("127.0.0.1", Integer.parseInt(args[5]), request -> handle(volumes, request));
             System.out.println("serves nbd://127.0.0.1:" + args[4]);
@@ -49,14 +54,42 @@ public final class VolumeService {
     }
 
     /** Closes a table that is refused, so that it leaves no write-ahead log for the right one to pick up. */
-    private static Volumes open(final SessionContext session, final Path directory) throws IOException {
-        final SqliteExtentTable table = TableUpgrade.open(directory);
+    static Volumes open(final Supplier<SessionContext> sessions, final String location)
+            throws IOException, InterruptedException {
+        final Optional<EmRow> atStart = recorded(sessions.get());
+        final boolean isStandby = Tables.isPostgres(location);
+        final boolean hasData = atStart.map(EmRow::reportedBytes).orElse(0L) > 0;
+        final SqlExtentTable table = isStandby
+                ? Tables.acquire(location, () -> isReachable(sessions.get()))
+                : TableUpgrade.open(Path.of(location), !hasData);
         try {
+            final SessionContext session = sessions.get();
+            // The predecessor's clock may have been ahead of this one.
+            (isStandby ? recorded(sessions.get()) : atStart)
+                    .ifPresent(row -> session.incarnation(Math.max(session.incarnation(), row.incarnation() + 1)));
             return new Volumes(session, table);
         } catch (final RuntimeException failure) {
             try (table) {
                 throw failure;
             }
+        }
+    }
+
+    /** Returns the server's record of this extent manager. */
+    private static Optional<EmRow> recorded(final SessionContext session) {
+        try (BlockingOperator server = Sessions.connect(session)) {
+            return server.ems().stream()
+                    .filter(row -> row.em() == session.senderId())
+                    .findAny();
+        }
+    }
+
+    private static boolean isReachable(final SessionContext session) {
+        try (BlockingOperator _ = Sessions.connect(session)) {
+            return true;
+        } catch (final StowageException failure) {
+            Errors.report(failure);
+            return false;
         }
     }
 
@@ -75,11 +108,13 @@ public final class VolumeService {
             if (volume.type().isPreallocated()) {
                 fill(volumes, volume, request);
             }
+        } else if (method.equals("POST") && String.join("/", words).matches("salvage/\\d{1,19}")) {
+            volumes.salvage(Long.parseLong(words[1]));
         } else if (method.equals("DELETE")) {
             volumes.delete(words[0]);
         } else if (!method.equals("GET")) {
             throw new IllegalArgumentException(
-                    "use PUT /NAME/10G, PUT /NAME/10G/thick (or tiered, or pinned), PUT /NAME/node/3, DELETE /NAME or GET /");
+                    "use PUT /NAME/10G, PUT /NAME/10G/thick (or tiered, or pinned), PUT /NAME/node/3, DELETE /NAME, POST /salvage/EXTENT or GET /");
         }
         return Http.text(volumes.describe());
     }

@@ -7,7 +7,7 @@ import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentWrite;
 import io.stowage.client.keeper.Location;
 import io.stowage.client.space.ExtentSettings;
-import io.stowage.sqlite.SqliteExtentTable;
+import io.stowage.client.sql.SqlExtentTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,14 +41,15 @@ final class Volumes implements AutoCloseable {
      */
     private static final int MAX_PREFETCHED = Integer.getInteger("prefetch", 1_024);
 
-    private final SqliteExtentTable table;
+    private final SqlExtentTable table;
     private final Catalog catalog;
     private final ExtentKeeper keeper;
     private final Segments segments;
     private final Shards shards;
+    private final MetadataMirror mirror;
     private final Set<Integer> chunks = new HashSet<>();
 
-    Volumes(final SessionContext session, final SqliteExtentTable table) {
+    Volumes(final SessionContext session, final SqlExtentTable table) {
         if (table.extents().stream()
                 .map(Extent::kind)
                 .anyMatch(kind -> kind.segmentBytes() * kind.needed() != Volume.EXTENT_BYTES)) {
@@ -57,8 +58,12 @@ final class Volumes implements AutoCloseable {
         catalog = new Catalog(table);
         this.table = table.policies(extent -> catalog.policy(Volume.volumeOf(extent.id())));
         final Daemons daemons = new Daemons(session.senderId());
+        mirror = new MetadataMirror(table, daemons);
         keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, daemons)
-                .chunkListener(chunk -> chunks.add(chunk.id()))
+                .chunkListener(chunk -> {
+                    chunks.add(chunk.id());
+                    mirror.markOutdated(chunk.id());
+                })
                 .maxCopies(MAX_COPIES)
                 .prefetch(MAX_PREFETCHED, Long.MAX_VALUE)
                 // Much shorter intervals than a large store would use, so that a demo shows results quickly.
@@ -73,12 +78,23 @@ final class Volumes implements AutoCloseable {
         catalog.volumes().values().forEach(this::prefetch);
     }
 
-    /** Polls the keeper until the server refuses it permanently. */
+    /** Polls until that fails. */
     synchronized void run() throws IOException, InterruptedException {
         deleteExtents();
-        while (!keeper.isStopped()) {
-            wait(keeper.poll() > 0 ? 1 : 10);
+        while (true) {
+            wait(poll() > 0 ? 1 : 10);
         }
+    }
+
+    /** Polls the keeper, and returns the amount of work done. Throws if this manager must stop serving. */
+    synchronized int poll() throws IOException {
+        final int work = keeper.poll();
+        table.heartbeat(keeper.isReady());
+        if (keeper.isStopped()) {
+            throw new IOException("this volume service was replaced, or the server refuses it");
+        }
+        mirror.poll(keeper);
+        return work;
     }
 
     @Override
@@ -96,8 +112,7 @@ final class Volumes implements AutoCloseable {
         final StringBuilder page = new StringBuilder();
         for (final Volume volume : catalog.volumes().values()) {
             final int node = catalog.policy(volume.id()).attachedNode();
-            page.append(volume.name() + " " + (volume.bytes() >> 20) + "M " + volume.type())
-                    .append(node == 0 ? "\n" : " on node " + node + "\n");
+            page.append(volume).append(node == 0 ? "\n" : " on node " + node + "\n");
         }
         return page.append(keeper.status() + "\n" + keeper.policyStatus() + "\n" + keeper.prefetchStatus() + "\n")
                 .append(extentsLine("lost", keeper.lostExtents()))
@@ -118,8 +133,7 @@ final class Volumes implements AutoCloseable {
             throws IOException, InterruptedException {
         final boolean isNew = !catalog.volumes().containsKey(name);
         if (isNew) {
-            Thread.sleep(1);
-            catalog.save(new Volume(System.currentTimeMillis(), name, bytes, type), 0);
+            catalog.save(new Volume(catalog.unusedId(), name, bytes, type), 0);
         }
         final Volume volume = Objects.requireNonNull(catalog.volumes().get(name));
         if (volume.bytes() != bytes || volume.type() != type) {
@@ -133,10 +147,12 @@ final class Volumes implements AutoCloseable {
             if (isNew) {
                 catalog.delete(volume.id());
                 deleteExtents();
+                mirrorCatalog();
             }
             throw failure;
         }
         prefetch(volume);
+        mirrorCatalog();
         return volume;
     }
 
@@ -144,7 +160,7 @@ final class Volumes implements AutoCloseable {
      * Attaches a volume to a node, or detaches it if the node is 0. The keeper reads the node from the table's policy,
      * and moves a replica of each extent there.
      */
-    synchronized void attach(final String name, final int node) throws IOException {
+    synchronized void attach(final String name, final int node) throws IOException, InterruptedException {
         final Volume volume = catalog.volumes().get(name);
         if (volume == null) {
             throw new IllegalArgumentException("there is no volume " + name);
@@ -159,6 +175,7 @@ final class Volumes implements AutoCloseable {
         }
         catalog.save(volume, node);
         prefetch(volume);
+        mirrorCatalog();
     }
 
     /**
@@ -171,25 +188,42 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    synchronized void delete(final String name) throws IOException {
+    synchronized void delete(final String name) throws IOException, InterruptedException {
         final Volume volume = catalog.volumes().get(name);
         if (volume != null) {
             catalog.delete(volume.id());
+            mirrorCatalog();
             deleteExtents();
+        }
+    }
+
+    private void mirrorCatalog() throws IOException, InterruptedException {
+        final CompletableFuture<?> sent = mirror.send(keeper, chunks);
+        for (final long startNs = System.nanoTime(); !sent.isDone(); ) {
+            pause(startNs);
+        }
+    }
+
+    synchronized void salvage(final long extent) throws IOException {
+        if (!keeper.salvage(extent)) {
+            throw new IllegalStateException(
+                    "extent " + extent + " is not lost, too few of its segments remain, or one of its disks is down");
         }
     }
 
     private void deleteExtents() throws IOException {
         for (final Extent extent : table.extents()) {
-            if (!catalog.contains(Volume.volumeOf(extent.id()))) {
+            if (catalog.wasDeleted(Volume.volumeOf(extent.id()))) {
                 keeper.delete(extent.id());
+                // A large volume takes so long that a standby would otherwise take over.
+                poll();
             }
         }
     }
 
     /**
-     * Reads a range of a volume that lies within one extent, retrying for up to three minutes. Unallocated extents read
-     * as zeros.
+     * Reads a range of a volume that lies within one extent, retrying for up to three minutes. Unwritten extents read
+     * as zeros, and lost or unknown ones fail at once.
      */
     synchronized byte[] read(final Volume volume, final long offset, final int length)
             throws IOException, InterruptedException {
@@ -197,14 +231,22 @@ final class Volumes implements AutoCloseable {
         keeper.touch(volume.extentAt(offset));
         for (final long startNs = System.nanoTime(); ; pause(startNs)) {
             final Extent extent = extent(volume, offset);
-            if (extent == null) {
-                return new byte[length];
+            if (extent == null || extent.generation() == 0) {
+                // No daemon fences this read. After a freeze, it waits like a write until the server confirms this
+                // manager.
+                try (ExtentWrite confirmed = keeper.tryWrite(volume.extentAt(offset), at, 0)) {
+                    if (confirmed != null) {
+                        return new byte[length];
+                    }
+                }
+                continue;
             }
             final byte[] data =
                     Shards.isCoded(extent) ? shards.read(extent, at, length) : segments.read(extent, at, length);
             if (data != null) {
                 return data;
             }
+            requireNotIn("lost", keeper.lostExtents(), extent.id());
         }
     }
 
@@ -226,12 +268,15 @@ final class Volumes implements AutoCloseable {
                 if (write == null) {
                     continue;
                 }
-                if (Shards.isCoded(extent) ? shards.write(extent, at, data) : segments.write(extent, at, _ -> data)) {
+                if (Shards.isCoded(extent)
+                        ? shards.write(extent, at, data, write.token())
+                        : segments.write(extent, at, _ -> data, write.token())) {
                     return;
                 }
             } catch (final StowageException stopped) {
                 throw new IOException(stopped);
             }
+            requireNotIn("lost", keeper.lostExtents(), extent.id());
         }
     }
 
@@ -247,7 +292,7 @@ final class Volumes implements AutoCloseable {
         try {
             // A prefetched placement completes immediately. Otherwise poll here, because run() may sleep for 10 ms
             // before the request and again before the reply.
-            for (keeper.poll(); !allocated.isDone(); keeper.poll()) {
+            for (poll(); !allocated.isDone(); poll()) {
                 pause(startNs);
             }
         } finally {
@@ -271,9 +316,19 @@ final class Volumes implements AutoCloseable {
      * requests could starve {@link #run} of the lock.
      */
     private @Nullable Extent extent(final Volume volume, final long offset) throws IOException {
-        keeper.poll();
+        poll();
         requireNotDeleted(volume);
-        return table.extent(volume.extentAt(offset));
+        final Extent extent = table.extent(volume.extentAt(offset));
+        if (extent == null || extent.generation() == 0) {
+            requireNotIn("unknown", keeper.unknownExtents(), volume.extentAt(offset));
+        }
+        return extent;
+    }
+
+    private static void requireNotIn(final String state, final List<Long> ids, final long extent) throws IOException {
+        if (ids.contains(extent)) {
+            throw new IOException("extent " + extent + " is " + state + "; see docs/operating/table-recovery.md");
+        }
     }
 
     private void requireNotDeleted(final Volume volume) throws IOException {

@@ -5,14 +5,15 @@
  * <pre>
  *  fio, qemu --NBD--&gt; NbdServer --&gt; Volumes --&gt; Segments --&gt; Daemons --HTTP--&gt; StorageDaemon --&gt; SegmentFiles
  *                                   |      |                                         |
- *                     SqliteExtentTable   ExtentKeeper --------&gt; Stowage &lt;------ ChunkClient
+ *                        SqlExtentTable   ExtentKeeper --------&gt; Stowage &lt;------ ChunkClient
  * </pre>
  *
  * {@link io.stowage.examples.blockstore.VolumeService} runs the left side, and each
  * {@link io.stowage.examples.blockstore.StorageDaemon} serves one disk. Start reading at {@code Volumes}. The keeper
  * does all repair and cleanup. The store's ports have no authentication, so the script binds them to loopback only.
  *
- * <p>Tiered volumes add two classes, which you can skip at first: {@code Shards} and {@code ErasureCode}.
+ * <p>Tiered volumes add two classes, which you can skip at first: {@code Shards} and {@code ErasureCode}. Recovery
+ * of a lost table adds {@code MetadataMirror} and {@code TableTool}.
  */
 @NullMarked
 package io.stowage.examples.blockstore;

@@ -27,7 +27,7 @@ final class LocalStore implements AutoCloseable {
     private final StandaloneServer server;
     private final List<StorageDaemon> daemons = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private long incarnation;
+    private long clockMs = 1_000;
     private Volumes volumes;
 
     /**
@@ -71,14 +71,31 @@ final class LocalStore implements AutoCloseable {
         return directory.resolve("secrets." + role);
     }
 
-    private Volumes connect() throws IOException {
-        final SessionContext session = Sessions.to(
-                        "aeron:ipc", secretsFile(Role.EXTENT_MANAGER).toString())
+    Path table() {
+        return directory.resolve("table");
+    }
+
+    /** Starts the volumes again, after the caller has closed them. */
+    Volumes restart() throws IOException {
+        volumes = connect();
+        return volumes;
+    }
+
+    /** Returns a session whose clock is further behind with each call. */
+    SessionContext session() {
+        return Sessions.to("aeron:ipc", secretsFile(Role.EXTENT_MANAGER).toString())
                 .aeronDirectoryName(server.aeronDirectoryName())
                 .connectTimeoutNs(TimeUnit.MINUTES.toNanos(2))
                 .senderId(1)
-                .incarnation(++incarnation);
-        return new Volumes(session, TableUpgrade.open(directory.resolve("table")));
+                .incarnation(--clockMs);
+    }
+
+    private Volumes connect() throws IOException {
+        try {
+            return VolumeService.open(this::session, table().toString());
+        } catch (final InterruptedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Override

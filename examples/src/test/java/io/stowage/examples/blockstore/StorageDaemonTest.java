@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,10 +36,37 @@ class StorageDaemonTest {
                     .isFalse();
             assertThat(accepts(store, "POST", 2)).isTrue();
 
-            assertThat(accepts(store, "PUT", 0)).isTrue();
+            assertThat(accepts(store, "PUT", 3)).isTrue();
             assertThat(accepts(store, "POST", 2))
                     .as("a block after a first write replaced the segment")
                     .isFalse();
+            assertThat(accepts(store, "DELETE", 2)).as("a late deletion").isFalse();
+
+            for (final String method : List.of("GET", "PUT", "POST", "DELETE")) {
+                final HttpRequest replaced = segment(store)
+                        .setHeader("Epoch", "4")
+                        .header("Sequence", "9")
+                        .header("Generation", "9")
+                        .method(method, HttpRequest.BodyPublishers.noBody())
+                        .build();
+                assertThat(http.send(replaced, HttpResponse.BodyHandlers.discarding())
+                                .statusCode())
+                        .as("%s of a replaced manager", method)
+                        .isEqualTo(HttpURLConnection.HTTP_PRECON_FAILED);
+            }
+
+            try (Socket frozen = new Socket(InetAddress.getLoopbackAddress(), store.port)) {
+                frozen.getOutputStream()
+                        .write(
+                                Http.text(
+                                        "PUT /1/2/1 HTTP/1.1\r\nHost: a\r\nEpoch: 5\r\nSequence: 4\r\nExpect: 100-continue\r\nContent-Length: 9\r\n\r\nhalf"));
+                assertThat(frozen.getInputStream().read()).isPositive();
+                for (int sequence = 5; sequence < 10; sequence++) {
+                    assertThat(accepts(store, "PUT", sequence))
+                            .as("beside a frozen sender")
+                            .isTrue();
+                }
+            }
         }
     }
 
@@ -82,7 +110,8 @@ class StorageDaemonTest {
     }
 
     private static HttpRequest.Builder segment(final LocalStore store) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + store.port + "/1/1/1"));
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + store.port + "/1/2/1"))
+                .header("Epoch", "5");
     }
 
     private int write(final LocalStore store, final long generation, final long next)
@@ -95,10 +124,10 @@ class StorageDaemonTest {
         return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
-    private boolean accepts(final LocalStore store, final String method, final int copy)
+    private boolean accepts(final LocalStore store, final String method, final int sequence)
             throws IOException, InterruptedException {
         final HttpRequest request = segment(store)
-                .header("Copy", String.valueOf(copy))
+                .setHeader("Sequence", String.valueOf(sequence))
                 .method(method, HttpRequest.BodyPublishers.ofString("data"))
                 .build();
         return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == HttpURLConnection.HTTP_OK;

@@ -34,17 +34,17 @@ class TableUpgradeTest {
     void shouldRepeatAnInterruptedImportButNotACompletedOne(@TempDir final Path directory) throws IOException {
         final Path path = Files.writeString(directory.resolve("table"), RELEASED_FORMAT);
         final Path old = directory.resolve("table.old");
-        try (SqliteExtentTable table = TableUpgrade.open(path)) {
+        try (SqliteExtentTable table = TableUpgrade.open(path, false)) {
             assertImported(table);
             table.setProperty("imported", null);
         }
         Files.writeString(old, RELEASED_FORMAT);
-        try (SqliteExtentTable table = TableUpgrade.open(path)) {
+        try (SqliteExtentTable table = TableUpgrade.open(path, false)) {
             assertImported(table);
             table.save(CODED.withGeneration(8));
         }
         Files.writeString(old, RELEASED_FORMAT);
-        try (SqliteExtentTable table = TableUpgrade.open(path)) {
+        try (SqliteExtentTable table = TableUpgrade.open(path, false)) {
             assertThat(table.extents()).containsExactly(CODED.withGeneration(8));
         }
         assertThat(old).doesNotExist();

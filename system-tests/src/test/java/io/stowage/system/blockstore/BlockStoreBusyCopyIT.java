@@ -161,10 +161,12 @@ class BlockStoreBusyCopyIT {
         try (InputStream first = Files.newInputStream(files.get(0).toPath());
                 InputStream second = Files.newInputStream(files.get(1).toPath());
                 InputStream third = Files.newInputStream(files.get(2).toPath())) {
-            assertThat(first.readNBytes(Long.BYTES))
+            // The first byte is the shard index.
+            assertThat(List.of(first.read(), second.read(), third.read())).doesNotContain(-1);
+            assertThat(first.readNBytes(Long.BYTES - 1))
                     .as("generation")
-                    .isEqualTo(second.readNBytes(Long.BYTES))
-                    .isEqualTo(third.readNBytes(Long.BYTES));
+                    .isEqualTo(second.readNBytes(Long.BYTES - 1))
+                    .isEqualTo(third.readNBytes(Long.BYTES - 1));
             for (int mib = 0; mib < EXTENT_MIB; mib++) {
                 final byte[] one = first.readNBytes(1 << 20);
                 final byte[] other = second.readNBytes(1 << 20);

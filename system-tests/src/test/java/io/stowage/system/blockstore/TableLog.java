@@ -63,7 +63,8 @@ final class TableLog {
 
     long volumeId(final String name) {
         return query(
-                        "SELECT replace(key, 'volume.', '') FROM properties WHERE value GLOB '" + name + " *'",
+                        "SELECT replace(key, 'volume.', '') FROM properties WHERE key GLOB 'volume.*' AND value GLOB '"
+                                + name + " *'",
                         row -> row.getLong(1))
                 .getFirst();
     }

@@ -1,0 +1,160 @@
+package io.stowage.examples.blockstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stowage.client.keeper.Chunk;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
+import io.stowage.sqlite.SqliteExtentTable;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the store with old shards, an incomplete catalog, lost segments and a disk that fences it. */
+@Tag("slow")
+@Timeout(120)
+class RecoveryTest {
+    private static final int DISKS = 3;
+    private static final byte[] DATA = Http.text("acknowledged data ".repeat(100));
+
+    @AutoClose
+    private final LocalStore store;
+
+    RecoveryTest(@TempDir final Path directory) throws IOException {
+        store = new LocalStore(directory, DISKS, "1G");
+    }
+
+    @Test
+    void shouldIndexOldShardsAndKeepTheDataOfUnknownVolumes() throws Exception {
+        final Volume coded = written("coded", VolumeType.TIERED);
+        final Volume forgotten = written("forgotten", VolumeType.THIN);
+        store.volumes().close();
+        final List<byte[]> indexed = segments(coded);
+        for (int disk = 1; disk <= DISKS; disk++) {
+            final byte[] old = indexed.get(disk - 1).clone();
+            old[0] = 0;
+            Files.write(file(disk, coded), old);
+            Files.delete(store.disk(disk).resolve("catalog-1"));
+        }
+        try (SqliteExtentTable table = SqliteExtentTable.openExisting(store.table())) {
+            table.setProperty("volume." + forgotten.id(), null);
+        }
+
+        assertThat(store.restart().read(coded, 0, DATA.length)).isEqualTo(DATA);
+        while (segments(coded).stream().anyMatch(bytes -> bytes[0] == 0)) {
+            poll();
+        }
+        assertThat(segments(coded)).containsExactlyElementsOf(indexed);
+        store.volumes().delete(written("deleted", VolumeType.THIN).name());
+        store.volumes().close();
+        try (SqliteExtentTable table = SqliteExtentTable.openExisting(store.table())) {
+            assertThat(table.extent(forgotten.extentAt(0))).isNotNull();
+        }
+
+        IoUtil.delete(store.table().toFile(), false);
+        assertThatThrownBy(store::restart).isInstanceOf(NoSuchFileException.class);
+        assertThat(rebuild("--apply")).contains("ambiguous: 1", "volume " + forgotten.id() + ": unknown");
+        try (SqliteExtentTable table = SqliteExtentTable.openExisting(store.table())) {
+            new Catalog(table).save(new Volume(forgotten.id(), "unread", 1, VolumeType.THIN), 0);
+        }
+        assertThat(store.restart().read(coded, 0, DATA.length)).isEqualTo(DATA);
+        assertFails(forgotten, "is unknown");
+        store.volumes().close();
+
+        rebuild("--volume", forgotten.id() + "/again/1M/thin", "--apply");
+        assertThat(store.restart().all()).containsOnlyKeys("coded", "again");
+        assertThat(store.volumes().read(forgotten, 0, DATA.length)).isEqualTo(DATA);
+    }
+
+    @Test
+    void shouldFailOnAMissingExtentUntilItIsSalvaged() throws Exception {
+        final Volume outdated = written("outdated", VolumeType.THIN);
+        final Volume gone = written("gone", VolumeType.THIN);
+        store.volumes().close();
+        final byte[] older = segments(outdated).getFirst();
+        ByteBuffer.wrap(older).putLong(1);
+        for (int disk = 1; disk <= DISKS; disk++) {
+            Files.delete(file(disk, gone));
+            Files.delete(file(disk, outdated));
+        }
+        Files.write(file(1, outdated), older);
+
+        assertThat(rebuild("--apply")).contains("missing: 2");
+        final Volumes volumes = store.restart();
+        assertFails(outdated, "is lost");
+        assertFails(gone, "is lost");
+
+        assertThatThrownBy(() -> volumes.salvage(gone.extentAt(0))).hasMessageContaining("too few");
+        volumes.salvage(outdated.extentAt(0));
+        assertThat(volumes.read(outdated, 0, DATA.length)).isEqualTo(DATA);
+    }
+
+    @Test
+    void shouldRetryAFencedWriteWithoutMarkingTheSegmentStale() throws Exception {
+        final Volume volume = written("disk", VolumeType.THIN);
+        final Chunk chunk = new Chunk(1, "127.0.0.1", store.port, Health.HEALTHY, AdminState.IN_USE, Isolation.NONE);
+        new Daemons(1).fence(chunk, 1L << 40).join();
+
+        store.volumes().write(volume, 1, DATA);
+
+        assertThat(store.volumes().describe()).doesNotContain("stale extents");
+        assertThat(segments(volume)).containsOnly(segments(volume).getFirst());
+    }
+
+    private void poll() throws IOException, InterruptedException {
+        store.volumes().poll();
+        Thread.sleep(10);
+    }
+
+    private void assertFails(final Volume volume, final String message) {
+        assertThatThrownBy(() -> store.volumes().read(volume, 0, 1))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(message);
+        assertThatThrownBy(() -> store.volumes().write(volume, 0, DATA))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(message);
+    }
+
+    private Volume written(final String name, final VolumeType type) throws IOException, InterruptedException {
+        final Volume volume = store.volumes().create(name, 1 << 20, type);
+        store.volumes().write(volume, 0, DATA);
+        return volume;
+    }
+
+    private String rebuild(final String... options) throws IOException, InterruptedException {
+        final ByteArrayOutputStream output = new ByteArrayOutputStream();
+        new TableTool(options)
+                .rebuild(
+                        store.table().toString(),
+                        store.session(),
+                        new PrintStream(output, true, StandardCharsets.UTF_8));
+        return output.toString(StandardCharsets.UTF_8);
+    }
+
+    private List<byte[]> segments(final Volume volume) throws IOException {
+        final List<byte[]> contents = new ArrayList<>();
+        for (int disk = 1; disk <= DISKS; disk++) {
+            contents.add(Files.readAllBytes(file(disk, volume)));
+        }
+        return contents;
+    }
+
+    private Path file(final int disk, final Volume volume) {
+        return store.disk(disk).resolve("thin/1-" + disk + "-" + volume.extentAt(0));
+    }
+}
