@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.keeper.KeeperStatus;
 import io.stowage.faults.FreePorts;
+import io.stowage.faults.Subprocess;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
@@ -225,6 +226,29 @@ public final class BlockStore implements AutoCloseable {
     /** Starts a volume service once, without waiting for it. The caller closes it. */
     ServerProcess launchVolumeService() {
         return launch("VolumeService", volumeServiceArguments());
+    }
+
+    /** Prepares a shell command of the manual, in which {@code examples/blockstore DIRECTORY} acts on this store. */
+    Subprocess shell(final String line, final Path ca) throws IOException {
+        if (Files.notExists(root.resolve("server"))) {
+            Files.createSymbolicLink(root.resolve("server"), serverDirectory);
+        }
+        return Subprocess.of(
+                        "sh",
+                        "-c",
+                        line.replaceFirst("^examples/", "exec $0").replaceAll("DIRECTORY|BACKUP", "\"\\$$0\""))
+                .in(Path.of(".."))
+                .environment("DIRECTORY", root.toString())
+                .environment("BACKUP", root.resolve("table backup").toString())
+                .environment("BLOCKSTORE_PORT", String.valueOf(nbdPort()))
+                .environment("BLOCKSTORE_CHANNEL", channel)
+                .environment("BLOCKSTORE_CA", ca.toString())
+                .environment("JAVA_TOOL_OPTIONS", "-Dorg.sqlite.tmpdir=" + root);
+    }
+
+    /** Takes over a volume service that the caller has started on this store's ports. */
+    void adopt(final ServerProcess volumeService) {
+        volumes = volumeService;
     }
 
     private String[] volumeServiceArguments() {

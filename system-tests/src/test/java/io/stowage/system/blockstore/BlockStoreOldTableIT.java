@@ -10,10 +10,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +38,8 @@ class BlockStoreOldTableIT {
                 NbdPrograms programs = new NbdPrograms(scratch, store)) {
             store.request("PUT", "/disk/32M");
             programs.fio(programs.uri("disk"), JOB + "0x11%o --do_verify=0");
-            final Path backup = backUp(table);
+            final Path backup = scratch.resolve("backup");
+            SqliteExtentTable.backup(table, backup);
             drainOneDisk(store);
             programs.fio(programs.uri("disk"), JOB + "0x22%o --do_verify=0");
             store.volumeService().stop();
@@ -73,15 +70,6 @@ class BlockStoreOldTableIT {
             store.requireSameReplicas();
             store.await(() -> health(cluster).contains("TABLE_REFUSED") ? health(cluster) : "");
         }
-    }
-
-    private Path backUp(final Path table) throws IOException, SQLException {
-        final Path backup = Files.createDirectory(scratch.resolve("backup"));
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + table.resolve("extents.db"));
-                Statement statement = connection.createStatement()) {
-            statement.execute("VACUUM INTO '" + backup.resolve("extents.db") + "'");
-        }
-        return backup;
     }
 
     private static void drainOneDisk(final BlockStore store) {
