@@ -84,6 +84,7 @@ class RecoveryTest {
     @Test
     void shouldFailOnAMissingExtentUntilItIsSalvaged() throws Exception {
         final Volume outdated = written("outdated", VolumeType.THIN);
+        final Volume intact = written("intact", VolumeType.THIN);
         final Volume gone = written("gone", VolumeType.THIN);
         store.volumes().close();
         final byte[] older = segments(outdated).getFirst();
@@ -98,6 +99,7 @@ class RecoveryTest {
         final Volumes volumes = store.restart();
         assertFails(outdated, "is lost");
         assertFails(gone, "is lost");
+        assertThat(volumes.read(intact, 0, DATA.length)).isEqualTo(DATA);
 
         assertThatThrownBy(() -> volumes.salvage(gone.extentAt(0))).hasMessageContaining("too few");
         volumes.salvage(outdated.extentAt(0));
