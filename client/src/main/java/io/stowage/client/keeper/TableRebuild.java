@@ -7,6 +7,7 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.ExtentTableRow;
+import io.stowage.client.blocking.HolderRow;
 import io.stowage.client.keeper.RebuildRules.Listed;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.AdminState;
@@ -170,14 +171,34 @@ public final class TableRebuild {
         }
         final Collection<Extent> stored = table.extents();
         stored.forEach(extent -> listed.putIfAbsent(extent.id(), List.of()));
-        final Set<Integer> unlisted = forgottenChunks(
-                stored, registered, before.isPresent() && before.get().lastVersion() > 0);
-        chunks.stream()
-                .map(ChunkRow::chunk)
-                .filter(id -> !hasSegments.containsKey(id)
-                        || (!hasSegments.get(id) && shouldHaveSegments(server, sender, id)))
-                .forEach(unlisted::add);
-        final RebuildRules rules = new RebuildRules(kinds, chunks, unlisted, hasUniqueGenerations, writeQuorum);
+        final boolean hasReport = before.isPresent() && before.get().lastVersion() > 0;
+        final Set<Integer> doubtful = forgottenChunks(stored, registered, hasReport);
+        final Set<Integer> unlisted = new TreeSet<>();
+        for (final ChunkRow chunk : chunks) {
+            final int id = chunk.chunk();
+            if (!hasSegments.containsKey(id)) {
+                // One that was drained or rebuilt elsewhere needs a confirmation, but makes no extent ambiguous.
+                (hasReport && holding(server, sender, id).isEmpty() ? unlisted : doubtful).add(id);
+            } else if (!hasSegments.get(id)
+                    && holding(server, sender, id)
+                            .filter(row -> row.segments() > 0)
+                            .isPresent()) {
+                // An unmounted disk looks like an empty one.
+                doubtful.add(id);
+            }
+        }
+        final RebuildRules rules = new RebuildRules(
+                kinds,
+                chunks.stream().filter(each -> !unlisted.contains(each.chunk())).toList(),
+                doubtful,
+                hasUniqueGenerations,
+                writeQuorum);
+        unlisted.addAll(doubtful);
+        final List<RebuildPlan.Entry> entries = decideAll(rules, listed);
+        return new RebuildPlan(table, identity, entries, List.copyOf(unlisted), hasSegments.size(), rules.surplus());
+    }
+
+    private List<RebuildPlan.Entry> decideAll(final RebuildRules rules, final Long2ObjectHashMap<List<Listed>> listed) {
         final List<RebuildPlan.Entry> entries = new ArrayList<>(listed.size());
         for (final long id :
                 listed.keySet().stream().mapToLong(Long::longValue).sorted().toArray()) {
@@ -187,7 +208,7 @@ public final class TableRebuild {
                 entries.add(rules.decide(id, known, segments));
             }
         }
-        return new RebuildPlan(table, identity, entries, List.copyOf(unlisted), hasSegments.size(), rules.surplus());
+        return entries;
     }
 
     /** Returns the table's chunks that the server may have forgotten in a restore or a loss of its state, rather than removed. */
@@ -204,9 +225,8 @@ public final class TableRebuild {
         return forgotten;
     }
 
-    /** An unmounted disk looks like an empty one. */
-    private static boolean shouldHaveSegments(final BlockingQueries server, final int sender, final int chunk) {
-        return server.holders(chunk).stream().anyMatch(row -> row.em() == sender && row.segments() > 0);
+    private static Optional<HolderRow> holding(final BlockingQueries server, final int sender, final int chunk) {
+        return server.holders(chunk).stream().filter(row -> row.em() == sender).findAny();
     }
 
     private static Optional<EmRow> manager(final BlockingQueries server, final int sender) {

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TableRebuildTest extends StoreFixture {
     private final MemoryTable empty = new MemoryTable();
@@ -92,20 +94,27 @@ class TableRebuildTest extends StoreFixture {
         assertThat(start(lost)).isEqualTo(Reason.TABLE_OUTDATED);
     }
 
-    @Test
-    void shouldUpdateABackupFromBeforeAllDisksWereReplaced() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldUpdateABackupFromBeforeAllDisksWereReplaced(final boolean areRemoved) throws IOException {
         store.fill(5, THREE);
         store.await("an unwritten extent exists", store.allocate(THREE)::isDone);
         final MemoryTable backup = store.table.asOnDisk();
         addDisks(3);
         drain(1, 2, 3);
         store.awaitConsistent();
-        List.of(1, 2, 3).forEach(id -> store.server.require(store.server.completeRemoval(store.operator, id, false)));
+        for (int id = 1; id <= 3; id++) {
+            if (areRemoved) {
+                store.server.require(store.server.completeRemoval(store.operator, id, false));
+            } else {
+                lose(disks.of(id));
+            }
+        }
 
         final RebuildPlan plan = plan(rebuild(backup, null));
 
         assertThat(plan.entries(Outcome.MOVED)).hasSize(6);
-        assertThat(plan.unlistedChunks()).isEmpty();
+        assertThat(plan.unlistedChunks()).hasSize(areRemoved ? 0 : 3);
         applyAndSettle(plan, backup);
         assertThat(backup.extents())
                 .allSatisfy(each -> assertThat(each.currentChunks()).containsOnly(4, 5, 6));
