@@ -8,11 +8,13 @@ import io.stowage.sim.tables.Disk.Content;
 import io.stowage.sim.tables.Disk.Name;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,6 +26,9 @@ final class DataOracle {
 
     /** The table as it was when each version of its identity was saved. */
     final Map<Long, MemoryTable> versions = new HashMap<>();
+
+    /** The extents that the application's volumes no longer refer to. */
+    final Set<Long> deleted = new HashSet<>();
 
     MemoryTable right = new MemoryTable();
 
@@ -126,6 +131,7 @@ final class DataOracle {
     }
 
     void onDeleted(final long id) {
+        deleted.add(id);
         acknowledged.remove(id);
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** An operator who rebuilds a table from the disks, by the manual's steps. */
 record Rebuilder(History history, Cluster cluster, DataOracle oracle, Application application) {
-    /** Rebuilds the table, sometimes twice with a crash in between, and returns the extents that it leaves unreadable. */
+    /** Rebuilds the table, sometimes twice with a crash in between, and returns the extents that are unreadable or were deleted. */
     List<Entry> rebuild(final MemoryTable table) throws IOException {
         RebuildPlan plan = plan(table);
         if (history.oneIn(4) && history.injects("crash during a rebuild")) {
@@ -33,7 +33,9 @@ record Rebuilder(History history, Cluster cluster, DataOracle oracle, Applicatio
             }
         }
         oracle.onRebuilt(table);
-        return entries(plan, Outcome.AMBIGUOUS, Outcome.MISSING);
+        return entries(plan, Outcome.values()).stream()
+                .filter(entry -> !entry.reason().isEmpty() || oracle.deleted.contains(entry.id()))
+                .toList();
     }
 
     /** Salvages an extent whose last write the disks still hold, and deletes any other. Returns false to be called again. */
@@ -52,6 +54,7 @@ record Rebuilder(History history, Cluster cluster, DataOracle oracle, Applicatio
                         () -> "without a cause, the rebuild did not recover " + entry);
                 return manager.keeper.salvage(entry.id(), history.nowNs());
             }
+            oracle.onDeleted(entry.id());
             manager.table.deleted.add(entry.id());
             manager.keeper.delete(manager.protocol, entry.id(), history.nowNs());
             return true;
