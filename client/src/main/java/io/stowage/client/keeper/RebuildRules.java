@@ -159,6 +159,11 @@ final class RebuildRules {
             return unreadable(
                     Outcome.AMBIGUOUS, extent, known, "the chunks that did not answer may have a newer write");
         }
+        final int vanished = Collections.frequency(extent.segments(), Segment.VACANT);
+        if (vanished >= quorum && 2 * vanished > extent.kind().segments()) {
+            return unreadable(
+                    Outcome.AMBIGUOUS, extent, known, "most of its segments are gone, and may have had a newer write");
+        }
         final long leftovers = written.stream()
                 .filter(each -> each.generation() == extent.generation() && !each.segment.belongsTo(extent))
                 .count();

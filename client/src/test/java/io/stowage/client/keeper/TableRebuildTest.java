@@ -79,8 +79,8 @@ class TableRebuildTest extends StoreFixture {
     void shouldRebuildFromNothingAndRepairWhatIsLacking() throws IOException {
         store.fill(10, THREE);
         addDisks(2);
-        disks.of(1).files.keySet().removeIf(name -> name.extent() > 1);
-        disks.of(2).files.keySet().removeIf(name -> name.extent() > 2);
+        disks.of(1).files.keySet().removeIf(name -> name.extent() > 5);
+        disks.of(2).files.keySet().removeIf(name -> name.extent() < 3);
         final MemoryTable lost = store.table.asOnDisk();
 
         final RebuildPlan plan = plan(rebuild(empty, THREE));
@@ -340,5 +340,15 @@ class TableRebuildTest extends StoreFixture {
 
         store.await("it is removed", () -> store.server.completeRemoval(store.operator, 1, false) == ResultCode.OK);
         assertThat(store.keeper.lostExtents()).hasSize(298);
+    }
+
+    @Test
+    void shouldNotTrustTheLastOfThreeReplicas() throws IOException {
+        store.fill(2, THREE);
+        List.of(1, 2).forEach(chunk -> disks.of(chunk).files.remove(new Name(1, chunk)));
+
+        assertKeptAndLost(plan(rebuild(empty, THREE).writeQuorum(2)), empty, Outcome.AMBIGUOUS, "are gone");
+        assertThat(store.keeper.salvage(1, store.nowNs())).isTrue();
+        store.awaitConsistent();
     }
 }

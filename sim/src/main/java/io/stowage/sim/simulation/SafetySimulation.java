@@ -329,7 +329,7 @@ public final class SafetySimulation implements AutoCloseable {
                 .filter(row -> row.kind() == TroubleKind.TABLE_SUSPECT && server.hasBackups())
                 .forEach(row -> {
                     world.seen.add("suspect table restarted");
-                    ems.get((int) row.subject() - 1).restart();
+                    ems.get(row.subject() - 1).restart();
                 });
     }
 

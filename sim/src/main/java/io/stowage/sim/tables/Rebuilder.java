@@ -43,7 +43,7 @@ record Rebuilder(History history, Cluster cluster, DataOracle oracle, Applicatio
         try {
             if (oracle.isTracked(entry.id())) {
                 oracle.require(
-                        entry.reason().contains("did not answer")
+                        entry.reason().matches(".*(did not answer|are gone).*")
                                 || history.faults.containsKey("disk destroyed")
                                 || history.faults.containsKey("disk rolled back")
                                 || (history.faults.containsKey("interrupted write")
