@@ -28,10 +28,13 @@ import java.util.concurrent.locks.LockSupport;
 /** Runs a server and an agent through the launcher, on chunk directories full of empty thin segments, one of which grows. */
 public final class AgentBenchmark {
     /** The agent's time between scans, for each file of the node. */
-    private static final double SCAN_SECONDS_PER_FILE = 0.002;
+    private static final double SCAN_SECONDS_PER_FILE = 0.003;
 
     private static final double TARGET_PERCENT = 2;
-    private static final double LATE_MS = 3_000;
+
+    /** The interval of 2 s, a tolerance of 0.5 s, and the second by which the server may postdate an unchanged keepalive. */
+    private static final double LATE_MS = 3_500;
+
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long SAMPLE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -58,7 +61,7 @@ public final class AgentBenchmark {
             out.value("CPU for the startup and one scan", "%.1f s", startupCpuSeconds);
             out.value("CPU between scans", "%.2f %% of a core", steadyPercent);
             out.atMost("average CPU, calculated from both", TARGET_PERCENT, averagePercent, "%");
-            out.atMost("longest keepalive interval", LATE_MS, (double) longestIntervalMs, "ms");
+            out.atMost("longest recorded keepalive interval", LATE_MS, (double) longestIntervalMs, "ms");
             out.conditions(machine);
         }
     }
@@ -125,7 +128,6 @@ public final class AgentBenchmark {
     private void observe(final BlockingOperator operator, final int seconds) throws IOException {
         final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (System.nanoTime() - endNs < 0) {
-            // The growth changes every keepalive, so that the server records its exact time.
             Files.write(root.resolve("0/thin/segment-0"), new byte[128 << 10], StandardOpenOption.APPEND);
             for (final ChunkRow chunk : operator.chunks()) {
                 final Long before = lastKeepAliveMs.put(chunk.chunk(), chunk.lastKeepAliveMs());

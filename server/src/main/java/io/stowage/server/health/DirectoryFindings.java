@@ -22,7 +22,7 @@ final class DirectoryFindings {
         add(findings, seen, DiskFault.UNRESPONSIVE, HealthCode.DISK_UNRESPONSIVE, " on an unresponsive disk");
         add(findings, seen, DiskFault.READ_ONLY, HealthCode.DISK_READ_ONLY, " on a read-only disk");
         add(findings, seen, DiskFault.NO_SPACE, HealthCode.DISK_NO_SPACE, " on a full file system");
-        add(findings, seen, DiskFault.NO_PERMISSION, HealthCode.DISK_UNCHECKED, " that the agent may not check");
+        add(findings, seen, DiskFault.NO_PERMISSION, HealthCode.DISK_UNCHECKED, " that the agent cannot check");
         add(findings, seen, DiskFault.UNUSABLE, HealthCode.DIRECTORY_UNUSABLE, " with an unusable directory");
         add(findings, seen, DiskFault.DUPLICATE, HealthCode.CHUNK_DUPLICATE, " claimed twice");
         add(

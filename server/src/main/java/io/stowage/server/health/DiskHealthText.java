@@ -48,7 +48,8 @@ public final class DiskHealthText {
             case SLOW ->
                 disk.latencyMicros() == 0
                         ? "slow when it was last measured"
-                        : "slow, a read takes " + time(disk.latencyMicros())
+                        : (disk.latencyMicros() < 2 * disk.peersLatencyMicros() ? "recently slow, now" : "slow,")
+                                + " a read takes " + time(disk.latencyMicros())
                                 + (disk.peersLatencyMicros() == 0
                                         ? ""
                                         : " and " + time(disk.peersLatencyMicros()) + " on comparable disks");

@@ -111,8 +111,8 @@ public enum HealthCode {
             "check 'df' and 'df -i' on the node; move other programs' files away, or enlarge the file system or quota. The chunk returns automatically",
             Level.WARN),
     DISK_UNCHECKED(
-            "Agents lack the permission to check directories. The storage daemon may have it, so running chunks still receive data.",
-            "give the agent's user read and write access to the directory; if it should only read, set agent.write-probe = false",
+            "Agents lack the permission or the resources to check directories. The storage daemon may have them, so running chunks still receive data.",
+            "give the agent's user read and write access to the directory; if it should only read, set agent.write-probe = false. If it lacks file descriptors or memory, raise its limits",
             Level.WARN),
     DIRECTORY_UNUSABLE(
             "Chunk directories cannot be used, for example because no disk is mounted there or two paths lead to one directory. Other directories are not affected.",

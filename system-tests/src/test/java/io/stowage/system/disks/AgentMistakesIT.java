@@ -101,6 +101,21 @@ class AgentMistakesIT {
     }
 
     @Test
+    void shouldNotBlameItsDisksForALackOfFileDescriptors() throws IOException {
+        final ServerProcess agent = agent("n1", "d10", "d11");
+        lab.awaitHealthy(DISKS);
+
+        lab.shell("prlimit --nofile=3: --pid " + agent.pid());
+
+        lab.awaitFinding("DISK_UNCHECKED", "many open files");
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        lab.await("the next reading of the mount table", () -> {
+            assertThat(lab.healthy()).as(lab::describe).isEqualTo(DISKS);
+            return System.nanoTime() - endNs > 0;
+        });
+    }
+
+    @Test
     void shouldAcceptANewDiskInPlaceOfOneThatStillHangs() throws IOException {
         lab.disk("spare", DiskLab.mkfs(0));
         agent("n1", "d10", "d11");

@@ -42,15 +42,19 @@ final class BackgroundCall<T> {
     void start(final long nowNs, final Callable<T> call) {
         hasStarted = true;
         startedNs = nowNs;
-        running = CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return call.call();
-                    } catch (final Exception | StackOverflowError e) {
-                        return onFailure.apply(e);
-                    }
-                },
-                WORKERS);
+        try {
+            running = CompletableFuture.supplyAsync(() -> run(call), WORKERS);
+        } catch (final OutOfMemoryError threadLimit) {
+            // The call is skipped, and is due again after its interval.
+        }
+    }
+
+    private T run(final Callable<T> call) {
+        try {
+            return call.call();
+        } catch (final Exception | StackOverflowError e) {
+            return onFailure.apply(e);
+        }
     }
 
     /** Returns the result of a finished call once, and otherwise null. */

@@ -235,7 +235,7 @@ public final class ChunkDirectory implements AutoCloseable {
         }
         if (mounted != null) {
             mounted.space().poll();
-            mounted.watchdog().poll(nowNs, site.chunk() != 0);
+            mounted.watchdog().poll(nowNs);
         }
         assess();
         submit();
@@ -265,6 +265,9 @@ public final class ChunkDirectory implements AutoCloseable {
             });
             return new Checked(result, thinBytes);
         });
+        if (!check.isPending()) {
+            started = null;
+        }
     }
 
     /** Abandons a hung check once its disk has been detached, so that the next disk at this path is noticed. */

@@ -80,7 +80,7 @@ final class ChunkDisks {
             try {
                 TimedRead.nanosOf(directory.resolve(ChunkIdentity.FILE));
             } catch (final IOException again) {
-                throw TimedRead.isIoError(again) ? again : unreadable;
+                throw TimedRead.isIoError(again) || Fault.isExhaustion(again) ? again : unreadable;
             }
             throw unreadable;
         }

@@ -9,7 +9,6 @@ import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.FileSystemSpace;
 import io.stowage.probe.linux.Statx.Inode;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -47,18 +46,34 @@ record DirectoryCheck(
     /** Checks the directory again. Blocks if the disk hangs. */
     DirectoryCheck next(final ChunkDisks disks, final ChunkSite site) throws IOException {
         final Path directory = site.directory();
-        final ChunkDisks.CheckResult found;
         try {
-            found = disks.check(site);
-        } catch (final AccessDeniedException denied) {
-            // The directory that was identified before is still the same, whoever owns it now.
-            final Disk now = measure(directory);
-            if (presence != Presence.PRESENT || disk == null || !disk.isAt(now.root())) {
-                throw denied;
+            return identify(disks, site);
+        } catch (final IOException e) {
+            final Fault own = Fault.of(e, "reading " + directory);
+            if (own.blocksWrites()
+                    || presence != Presence.PRESENT
+                    || disk == null
+                    || !disk.isAt(FileStatus.of(directory))) {
+                throw e;
             }
+            // The directory is still the one that was identified. Measuring it needs neither access to it nor a file
+            // descriptor.
+            final Disk now = Fault.isExhaustion(e)
+                    ? new Disk(
+                            disk.root(),
+                            disk.mount(),
+                            disk.mountReadNs(),
+                            ChunkDisks.FILE_SYSTEMS.space(directory),
+                            disk.hasThin())
+                    : measure(directory);
             return new DirectoryCheck(
-                    presence, identity, faultOf(now, directory).or(Fault.of(denied, "reading " + directory)), now);
+                    presence, identity, (Fault.isExhaustion(e) ? fault : faultOf(now, directory)).or(own), now);
         }
+    }
+
+    private DirectoryCheck identify(final ChunkDisks disks, final ChunkSite site) throws IOException {
+        final Path directory = site.directory();
+        final ChunkDisks.CheckResult found = disks.check(site);
         if (found.presence() != Presence.PRESENT) {
             return new DirectoryCheck(
                     found.presence(),

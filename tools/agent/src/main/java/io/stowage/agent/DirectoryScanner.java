@@ -4,6 +4,7 @@ import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.probe.FileStatus;
 import io.stowage.probe.linux.Statx.Inode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,12 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryScanner {
     static final String THIN = "thin";
     static final long THIN_BLOCK_BYTES = 256L << 10;
+
+    /** Large scans take turns, so that they do not take the processors from keepalives. The wait is limited, because a scan may hang. */
+    private static final Semaphore TURN = new Semaphore(1);
+
+    private static final long TURN_LIMIT_SECONDS = 20;
+    private static final int LARGE_FILE_COUNT = 1_000;
 
     private final Path directory;
     private final Map<WatchKey, Long> largestFileBytes = new ConcurrentHashMap<>();
@@ -49,8 +58,8 @@ final class DirectoryScanner {
 
     /** Scans the directory, and blocks if the disk hangs. Returns empty if that disk is no longer there. */
     Optional<Usage> scan(final DirectoryCheck.Disk disk) throws IOException {
-        try (FileStatus status = new FileStatus()) {
-            final Walk walk = new Walk(status, disk.root());
+        try (FileStatus status = new FileStatus();
+                Walk walk = new Walk(status, disk.root())) {
             if (disk.hasThin()) {
                 // First, so that a file with a second link elsewhere counts as thin.
                 walk.list(directory.resolve(THIN), true);
@@ -103,13 +112,14 @@ final class DirectoryScanner {
         }
     }
 
-    private final class Walk {
+    private final class Walk implements AutoCloseable {
         private final FileStatus status;
         private final Inode root;
         private final Map<Long, LongHashSet> linkedByDevice = new HashMap<>();
         private long ownBytes;
         private long thinBytes;
         private long fileCount;
+        private boolean hasTurn;
         private Fault fault = Fault.NONE;
 
         Walk(final FileStatus status, final Inode root) {
@@ -143,7 +153,9 @@ final class DirectoryScanner {
 
         /** Counts an entry, and returns its space if it is a file. */
         private long add(final Path entry, final boolean isThin) {
-            fileCount++;
+            if (++fileCount == LARGE_FILE_COUNT) {
+                awaitTurn();
+            }
             final Inode inode;
             try {
                 inode = status.read(entry);
@@ -168,7 +180,26 @@ final class DirectoryScanner {
             return inode.allocatedBytes();
         }
 
+        private void awaitTurn() {
+            try {
+                hasTurn = TURN.tryAcquire(TURN_LIMIT_SECONDS, TimeUnit.SECONDS);
+            } catch (final InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        @Override
+        public void close() {
+            if (hasTurn) {
+                TURN.release();
+            }
+        }
+
         private void onFailure(final IOException failure, final Path path) {
+            if (Fault.isExhaustion(failure)) {
+                // The previous scan remains valid.
+                throw new UncheckedIOException(failure);
+            }
             if (!(failure instanceof NoSuchFileException || failure instanceof NotDirectoryException)) {
                 fault = fault.or(Fault.of(failure, "reading " + path));
             }

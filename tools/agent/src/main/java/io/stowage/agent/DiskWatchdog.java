@@ -30,7 +30,7 @@ final class DiskWatchdog {
     private static final long BUSY_DEADLINE_NS = TimeUnit.MINUTES.toNanos(2);
 
     private static final long WRITE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long SAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(4);
 
     private final Path directory;
     private final Path counters;
@@ -41,6 +41,7 @@ final class DiskWatchdog {
     private final BackgroundCall<Fault> write;
     private Progress progress = Progress.UNKNOWN;
     private @Nullable Fault writeFault;
+    private volatile boolean wasWritable;
     private int sharers = 1;
     private long completedNs;
     private long writtenNs;
@@ -63,8 +64,8 @@ final class DiskWatchdog {
         unstuckNs = nowNs;
     }
 
-    /** Collects results and starts the probes that are due. {@code wasWritable} says whether this process's user has ever written here. */
-    void poll(final long nowNs, final boolean wasWritable) {
+    /** Collects results and starts the probes that are due. */
+    void poll(final long nowNs) {
         final Progress sampled = sample.take();
         if (sampled != null) {
             progress = sampled;
@@ -81,13 +82,14 @@ final class DiskWatchdog {
             writeFault = written;
         }
         if (probesWrites && write.isDue(nowNs, WRITE_INTERVAL_NS)) {
-            write.start(nowNs, () -> probeWrite(wasWritable));
+            write.start(nowNs, this::probeWrite);
         }
     }
 
-    private Fault probeWrite(final boolean wasWritable) throws IOException {
+    private Fault probeWrite() throws IOException {
         try {
             WriteProbe.run(directory.resolve(ChunkIdentity.FILE + ".probe"));
+            wasWritable = true;
             return Fault.NONE;
         } catch (final SystemCallException e) {
             if (wasWritable || !e.is(Errno.EROFS)) {
@@ -118,7 +120,7 @@ final class DiskWatchdog {
         final boolean isUnprobed = !probesWrites || last.kind() == DiskFault.NO_PERMISSION;
         if (stallNs(write.ageNs(nowNs), nowNs - writtenNs) >= (hasResult() ? DEADLINE_NS : FIRST_DEADLINE_NS)) {
             return new Fault(DiskFault.UNRESPONSIVE, "writes do not complete in " + directory);
-        } else if (isUnprobed && nowNs - unstuckNs >= DEADLINE_NS) {
+        } else if (isUnprobed && nowNs - unstuckNs >= DEADLINE_NS - SAMPLE_INTERVAL_NS) {
             return new Fault(DiskFault.UNRESPONSIVE, "no request completes on the device of " + directory);
         }
         return isDead() ? new Fault(DiskFault.IO_ERROR, "reads and writes fail in " + directory) : last;

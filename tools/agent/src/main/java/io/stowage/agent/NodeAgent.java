@@ -28,6 +28,7 @@ public final class NodeAgent implements AutoCloseable {
     /** How long planning waits for all disks together. A disk that responds later is planned then. */
     private static final long ANSWER_LIMIT_NS = TimeUnit.SECONDS.toNanos(2);
 
+    private static final long PATHS_RETRY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int POLLS_PER_KEEPALIVE = 10;
     private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -40,7 +41,8 @@ public final class NodeAgent implements AutoCloseable {
     private final Path dataDirectory;
     private final SitePlanner planner;
     private final List<ChunkAgent> chunks = new ArrayList<>();
-    private final @Nullable PathWatch paths;
+    private @Nullable PathWatch paths;
+    private long pathsTriedNs = System.nanoTime();
     private final NodePlan plan;
     private final AgentConnection connection;
     private final StateWriter writer;
@@ -54,6 +56,8 @@ public final class NodeAgent implements AutoCloseable {
     private AgentState state;
     private @Nullable ChunkAgent networkReporter;
     private boolean isDisconnected;
+    private boolean isSteady;
+    private long polledNs;
 
     private record Reloaded(AgentSettings settings, List<ChunkSite> sites) {}
 
@@ -94,7 +98,30 @@ public final class NodeAgent implements AutoCloseable {
 
     /** Runs one iteration of the agent's loop, and returns the amount of work done; 0 if idle. */
     public int poll() {
-        int work = paths == null ? 0 : paths.poll();
+        final int probes = paths == null ? 0 : paths.poll();
+        final long nowNs = System.nanoTime();
+        // Polling every socket is most of an idle agent's cost, so connected chunks are polled only as often as they
+        // need.
+        if (isSteady
+                && nowNs - polledNs
+                        < Math.min(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, 2 * LONGEST_PAUSE_NS)) {
+            return probes;
+        }
+        polledNs = nowNs;
+        if (paths == null && nowNs - pathsTriedNs > PATHS_RETRY_NS) {
+            pathsTriedNs = nowNs;
+            if (PathWatch.canStart(state.dataIp(), state.takenPorts())) {
+                LOGGER.info("starting network probing from {}", state.dataIp());
+                paths = PathWatch.start(state.dataIp(), state.takenPorts());
+            }
+        }
+        final int work = pollChunks();
+        isSteady = isSettled() && chunks.stream().noneMatch(chunk -> chunk.isDisconnected() && !chunk.isStopped());
+        return isSteady ? probes : probes + work;
+    }
+
+    private int pollChunks() {
+        int work = 0;
         chooseNetworkReporter();
         pollPlanning();
         if (!planning.isPending()) {
@@ -120,7 +147,7 @@ public final class NodeAgent implements AutoCloseable {
      * otherwise a tenth of the keepalive interval, clamped to between 5 and 100 ms.
      */
     public long pauseNs() {
-        return isSteady()
+        return isSteady
                 ? Math.clamp(plan.keepAliveIntervalNs() / POLLS_PER_KEEPALIVE, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS)
                 : SHORTEST_PAUSE_NS;
     }
@@ -264,11 +291,7 @@ public final class NodeAgent implements AutoCloseable {
 
     /** Returns whether the server has acknowledged a running chunk, and no other is connecting or reconnecting. */
     public boolean isReady() {
-        return isSteady() && chunks.stream().anyMatch(chunk -> chunk.isAcknowledged() && !chunk.isStopped());
-    }
-
-    private boolean isSteady() {
-        return isSettled() && chunks.stream().noneMatch(chunk -> chunk.isDisconnected() && !chunk.isStopped());
+        return isSteady && chunks.stream().anyMatch(chunk -> chunk.isAcknowledged() && !chunk.isStopped());
     }
 
     @Override

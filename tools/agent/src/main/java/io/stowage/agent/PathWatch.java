@@ -4,6 +4,7 @@ import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.probe.EchoResponder;
+import io.stowage.probe.NetworkCardReport;
 import io.stowage.probe.NetworkCards;
 import io.stowage.probe.NetworkProbe;
 import io.stowage.probe.PathProbe;
@@ -17,6 +18,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -165,34 +167,52 @@ final class PathWatch implements AutoCloseable {
     }
 
     /**
-     * Returns whether the link that carries the data IP runs at less than half of the highest speed seen. It is
+     * Returns whether the link that carries the data IP is down, or runs at less than half of the highest speed seen. It is
      * measured at most every ten seconds.
      */
     private boolean isLinkSlow() {
         final long nowNs = System.nanoTime();
         if (nowNs - linkAtNs >= 0) {
             linkAtNs = nowNs + LINK_INTERVAL_NS;
-            final long speed = linkSpeed();
-            if (link.update(speed)) {
-                LOGGER.warn(
-                        "the link of {} has {} of {} Mb/s", dataAddress, speed / 1_000_000, link.fastest() / 1_000_000);
-            }
+            cards.cards().toOptional().ifPresent(this::measureLink);
         }
         return link.isSlow();
     }
 
-    /** Returns the total speed, in bits per second, of the physical links beneath the data IP; 0 if unknown. */
-    private long linkSpeed() {
-        return cards.cards() instanceof Reading.Measured<NetworkCards>(NetworkCards all)
-                        && all.carrying(dataAddress)
-                                instanceof
-                                Reading.Measured<io.stowage.probe.NetworkCardReport>(
-                                        io.stowage.probe.NetworkCardReport card)
-                ? all.under(card).stream()
-                        .map(io.stowage.probe.NetworkCardReport::speedBitsPerSecond)
-                        .mapToLong(speed -> speed instanceof Reading.Measured<Long>(Long bits) ? bits : 0)
-                        .sum()
-                : 0;
+    /** Records the state of the interface with the data IP, and the total speed of the physical links beneath it. */
+    private void measureLink(final NetworkCards all) {
+        final Optional<NetworkCardReport> card = all.carrying(dataAddress).toOptional();
+        final boolean isUp = card.isPresent() && card.get().state() == NetworkCardReport.State.UP;
+        if (link.updateState(isUp)) {
+            LOGGER.warn("the link of {} is {}", dataAddress, isUp ? "up again" : "down, or has lost that address");
+        }
+        final long speed = card.map(all::under).orElse(List.of()).stream()
+                .filter(each -> !isGuestPort(each, all))
+                .mapToLong(each -> each.speedBitsPerSecond().orElse(0L))
+                .sum();
+        if (link.update(speed)) {
+            LOGGER.warn("the link of {} has {} of {} Mb/s", dataAddress, speed / 1_000_000, link.fastest() / 1_000_000);
+        }
+    }
+
+    /** Returns whether an interface attaches a container or virtual machine to a bridge, and so is no uplink. */
+    private static boolean isGuestPort(final NetworkCardReport port, final NetworkCards all) {
+        return (port.kind().equals("veth") || port.kind().equals("tun"))
+                && all.all().stream()
+                        .anyMatch(card ->
+                                card.kind().equals("bridge") && card.members().contains(port.name()));
+    }
+
+    /** Returns whether {@link #start} can now bind the address and one of the ports. */
+    static boolean canStart(final String dataIp, final Collection<Integer> ports) {
+        return ports.stream().anyMatch(port -> {
+            try {
+                EchoResponder.listen(new InetSocketAddress(dataIp, port)).close();
+                return true;
+            } catch (final IOException | IllegalArgumentException notYet) {
+                return false;
+            }
+        });
     }
 
     @Override

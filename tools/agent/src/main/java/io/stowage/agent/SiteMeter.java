@@ -26,7 +26,7 @@ final class SiteMeter {
     private static final long GRAIN_MAX = 1L << 30;
 
     /** The time between scans for each file and each directory of this process, which bounds their total cost. */
-    private static final long SCAN_INTERVAL_PER_FILE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long SCAN_INTERVAL_PER_FILE_NS = TimeUnit.MILLISECONDS.toNanos(3);
 
     private static final long FAILED_SCAN_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 

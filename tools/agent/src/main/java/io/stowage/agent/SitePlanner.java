@@ -69,6 +69,7 @@ final class SitePlanner {
                 .distinct()
                 .toList();
         final Map<Path, Found> found = identities(paths);
+        found.entrySet().removeIf(entry -> entry.getValue().isBeneathDiskOf(at(entry.getKey(), before.sites())));
         final Map<Path, ChunkSite> identified = identified(originals(found, before), before, firstPort);
         final Set<Integer> here =
                 identified.values().stream().map(ChunkSite::port).collect(Collectors.toSet());
@@ -123,8 +124,16 @@ final class SitePlanner {
         return identified;
     }
 
-    /** An identity file, and the inode of its directory. */
-    record Found(ChunkIdentity identity, Inode directory) {
+    /** An identity file, and where its directory is. */
+    record Found(ChunkIdentity identity, Inode directory, Path realPath, Path mountPoint) {
+        /** Returns whether this file shows only because the disk of the directory's own chunk is not mounted over it. */
+        boolean isBeneathDiskOf(final @Nullable ChunkSite known) {
+            return known != null
+                    && known.chunk() != identity.chunk()
+                    && realPath.startsWith(known.mountPoint())
+                    && !mountPoint.startsWith(known.mountPoint());
+        }
+
         boolean isSameChunk(final Found other) {
             return identity.chunk() == other.identity.chunk()
                     && identity.clusterId().equals(other.identity.clusterId());
@@ -143,7 +152,13 @@ final class SitePlanner {
     private static Optional<Found> read(final Path path) {
         try {
             final ChunkIdentity identity = ChunkIdentity.read(path);
-            return identity == null ? Optional.empty() : Optional.of(new Found(identity, FileStatus.of(path)));
+            return identity == null
+                    ? Optional.empty()
+                    : Optional.of(new Found(
+                            identity,
+                            FileStatus.of(path),
+                            path.toRealPath(),
+                            ChunkDisks.FILE_SYSTEMS.read(path).mountPoint()));
         } catch (final IOException unreadable) {
             return Optional.empty();
         }

@@ -32,6 +32,15 @@ class SitePlannerTest {
     }
 
     @Test
+    void shouldIgnoreAnIdentityFileBeneathAnUnmountedDisk() throws IOException {
+        final Path path = directory.resolve("a");
+        final ChunkSite unmounted = new ChunkSite(10202, path, 5, 2, path.toString());
+        writeIdentity(1, IP, 10201, "a");
+
+        assertThat(planner.named(List.of(path), node(unmounted), 10201)).containsExactly(unmounted);
+    }
+
+    @Test
     void shouldKeepPortsAndCapacitiesOfNamedDirectories() {
         // given
         final ChunkSite a = new ChunkSite(10201, directory.resolve("a"), 5);
