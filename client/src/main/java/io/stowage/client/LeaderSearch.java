@@ -27,6 +27,9 @@ final class LeaderSearch implements AutoCloseable {
     /** AeronCluster's error text when a member disconnects before the connect request could be sent. */
     private static final String LOST_CONNECTION = "unexpected loss of connection";
 
+    /** The streams between members. A cluster that requires encryption ignores a client that wants replies on one. */
+    private static final Set<Integer> MEMBER_STREAMS = Set.of(10, 20, 100, 101, 106, 107, 108, 120, 5790, 5792);
+
     private final SessionContext context;
     private final ClusterMembers members;
     private final CommandIdentity identity;
@@ -197,6 +200,12 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     private String noLeaderText() {
+        final int stream = attemptContext.egressStreamId();
+        if (MEMBER_STREAMS.contains(stream) && !context.isInsideLeader()) {
+            return "no leader answered, and a cluster with encryption refuses the response stream ID " + stream
+                    + ", which its members use; leave responseStreamId unset, or check that a majority is running";
+        }
+
         return "a member was reached but no leader answered; check that a majority of the members is"
                 + " running and can reach " + responseChannel;
     }

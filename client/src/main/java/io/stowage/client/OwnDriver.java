@@ -87,6 +87,7 @@ public final class OwnDriver implements AutoCloseable {
                 .aeronDirectoryName(directory.toString())
                 .dirDeleteOnShutdown(true)
                 .nameResolver(AddressCache.shared())
+                .sendChannelEndpointSupplier(IngressEndpoint::new)
                 .threadingMode(ThreadingMode.SHARED)
                 .termBufferSparseFile(true);
         if (System.getProperty(Configuration.COUNTERS_VALUES_BUFFER_LENGTH_PROP_NAME) == null) {

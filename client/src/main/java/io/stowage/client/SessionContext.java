@@ -200,7 +200,8 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Sets the Aeron stream on which this client receives replies.
+     * Sets the Aeron stream on which this client receives replies. A cluster with encryption refuses the streams that
+     * its members use: 10, 20, 100, 101, 106 to 108, 120, 5790 and 5792.
      *
      * @param id the stream id, or 0 (the default) for a new one in each session.
      * @return this context.

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -85,6 +86,22 @@ class ModuleRulesTest {
                 .should()
                 .beFreeOfCycles()
                 .check(STOWAGE.that(resideInAPackage("io.stowage." + module + "..")));
+    }
+
+    @Test
+    void shouldAccessPrivateFieldsOnlyThroughAeronFields() {
+        final Set<String> reflective = Set.of(
+                "setAccessible",
+                "trySetAccessible",
+                "privateLookupIn",
+                "objectFieldOffset",
+                "getDeclaredField",
+                "getDeclaredFields");
+        assertThat(STOWAGE.stream()
+                        .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                        .filter(call -> reflective.contains(call.getName()))
+                        .map(call -> call.getOriginOwner().getName()))
+                .containsOnly("io.stowage.server.aeron.AeronFields");
     }
 
     @Test

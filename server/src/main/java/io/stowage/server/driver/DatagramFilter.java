@@ -1,6 +1,7 @@
 package io.stowage.server.driver;
 
 import io.stowage.server.encryption.MemberEncryption;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,6 +15,11 @@ public interface DatagramFilter {
     /** Returns the encryption to apply, or null for none. The other methods always see plaintext. */
     default @Nullable MemberEncryption encryption() {
         return null;
+    }
+
+    /** Returns whether the peer with this {@code host:port} is known to have left the address. */
+    default boolean hasMoved(final String endpoint, final InetAddress address) {
+        return false;
     }
 
     /** Called before a datagram is sent. May change its bytes, but not its position or limit. */

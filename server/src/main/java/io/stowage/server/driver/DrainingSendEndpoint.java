@@ -9,7 +9,6 @@ import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.SendChannelEndpointSupplier;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -29,7 +28,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * carries hundreds of streams to one destination, as in a process with many clients. The counterpart of
  * {@link DrainingReceiveEndpoint}. Confined to the driver's sender thread.
  */
-public class DrainingSendEndpoint extends SendChannelEndpoint {
+public class DrainingSendEndpoint extends ResolvingSendEndpoint {
     private final HeartbeatThrottle heartbeats = new HeartbeatThrottle();
     private final DataHeaderFlyweight outgoing = new DataHeaderFlyweight();
     private final Received received;
@@ -43,7 +42,7 @@ public class DrainingSendEndpoint extends SendChannelEndpoint {
             final Received received,
             final DriverIdleStrategy activity,
             final DatagramFilter filter) {
-        super(channel, status, context);
+        super(channel, status, context, filter);
         this.received = received;
         this.activity = activity;
         this.filter = filter;

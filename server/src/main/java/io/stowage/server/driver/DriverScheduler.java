@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
+import io.stowage.server.aeron.DriverInternals;
 import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.lifecycle.Sleeper;
 import io.stowage.server.lifecycle.Wakeups;

@@ -6,6 +6,7 @@ import static io.stowage.server.cluster.MemberDirectories.pools;
 import static io.stowage.server.cluster.MemberDirectories.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.aeron.Aeron;
 import io.aeron.Publication;
@@ -117,6 +118,25 @@ class ClusterEncryptionTest {
                 cluster.await(() -> consensus.offer(request) > 0, "the backup cannot connect");
                 cluster.await(() -> metric(member, forbidden) > before, "the backup's request for votes is accepted");
             }
+        }
+    }
+
+    @Test
+    void shouldNameAResponseStreamThatMembersUse() {
+        try (TestCluster cluster = new TestCluster(directory, 1, secrets)) {
+            start(cluster, 0, EncryptionMode.REQUIRED);
+            cluster.awaitLeader();
+            // On a busy machine, an attempt can end before it has reached the member.
+            cluster.await(
+                    () -> catchThrowable(() -> BlockingOperator.connect(
+                                            cluster.session()
+                                                    .responseStreamId(MemberStreams.CONSENSUS)
+                                                    .connectTimeoutNs(TimeUnit.SECONDS.toNanos(2)),
+                                            TimeUnit.SECONDS.toNanos(2))
+                                    .close())
+                            .getMessage()
+                            .contains("refuses the response stream ID 108"),
+                    "the cause is not named");
         }
     }
 

@@ -8,6 +8,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNameResolver;
@@ -18,8 +19,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ final class ConsensusFilter implements DatagramFilter {
     private final UnsafeBuffer outgoing = new UnsafeBuffer();
 
     /** For each member ID, the process that has been sending queries for the longest time without interruption. */
-    private final Map<Integer, Sender> senders = new HashMap<>();
+    private final Map<Integer, Sender> senders = new ConcurrentHashMap<>();
 
     private volatile boolean requiresTag;
 
@@ -81,6 +82,26 @@ final class ConsensusFilter implements DatagramFilter {
      */
     void onFeatureLevel(final int level) {
         requiresTag = level >= FeatureLevel.V0_5;
+    }
+
+    /**
+     * A member has moved once its name has another address and it sends its queries from there. DNS alone is not enough:
+     * a wrong entry would cut a working link.
+     */
+    @Override
+    public boolean hasMoved(final String endpoint, final InetAddress address) {
+        for (int i = 0; i < members.size(); i++) {
+            final MemberEndpoints.Member member = members.members().get(i);
+            final Sender sender = senders.get(member.id());
+            if (sender != null
+                    && endpoint.startsWith(member.host())
+                    && endpoint.lastIndexOf(':') == member.host().length()
+                    && !sender.address().equals(address)
+                    && sender.address().equals(names.address(member.id()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

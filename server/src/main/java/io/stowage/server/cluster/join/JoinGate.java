@@ -5,6 +5,8 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterEvent;
 import io.stowage.server.ServerException;
+import io.stowage.server.aeron.GuardedModule;
+import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogFillsDiskException;
@@ -157,15 +159,9 @@ public final class JoinGate implements AutoCloseable {
         };
     }
 
-    /**
-     * Lets the Raft safety checks read the log positions that the members have reported to {@code module}. Call after
-     * starting the module with an {@link #observer}.
-     */
-    public void onLaunch(final ConsensusModule module) {
-        terms.onLaunch(ReportedPositions.of(module));
-        if (encryption.isEnabled()) {
-            MessageGuard.install(module, encryption);
-        }
+    /** Launches the consensus module with the safety checks in place. Its context must have an {@link #observer}. */
+    public ConsensusModule launch(final ConsensusModule.Context module) {
+        return GuardedModule.launch(module, terms, encryption);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.stowage.server.encryption.EncryptionWatch;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls the other members for their state, and stops this member if it belongs to another cluster, another process runs
- * with its ID, or it cannot catch up with the log. A leader or an active follower is never stopped.
+ * with its ID, its address has changed, or it cannot catch up with the log. A leader or an active follower is never
+ * stopped.
  */
 final class MembershipWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MembershipWatch.class);
@@ -49,6 +51,7 @@ final class MembershipWatch implements AutoCloseable {
     private volatile boolean hasAllVoters;
     private volatile long hadLeaderAtNs = System.nanoTime();
     private long hadNoDuplicateAtNs = System.nanoTime();
+    private long hadAddressAtNs = System.nanoTime();
     private long checkedLogAtNs = System.nanoTime();
     private final long startNs = System.nanoTime();
     private boolean hasReadOrigin;
@@ -121,16 +124,22 @@ final class MembershipWatch implements AutoCloseable {
             encryption.check();
             final JoinRules rules = rules();
             hasAllVoters = rules.hasAllVoters();
-            filter.terms().review(rules, System.nanoTime());
+            filter.terms()
+                    .review(
+                            rules.confirmedLeader().map(leader -> leader.term()),
+                            rules::needsLaterVoter,
+                            System.nanoTime());
             reportForeignMembers(rules);
             if (rules.own().hasLeader()) {
                 hadLeaderAtNs = System.nanoTime();
                 hadNoDuplicateAtNs = hadLeaderAtNs;
+                hadAddressAtNs = hadLeaderAtNs;
                 onCaughtUp(rules);
                 task.pause(SETTLED_PAUSE_MS);
             } else {
                 requireSameCluster(rules);
                 requireNoDuplicate();
+                requireCurrentAddress();
                 requireCatchUpPossible(rules);
             }
         } catch (final IOException e) {
@@ -212,6 +221,18 @@ final class MembershipWatch implements AutoCloseable {
         } else if (System.nanoTime() - hadNoDuplicateAtNs > 2 * ConsensusFilter.DUPLICATE_TIMEOUT_NS) {
             throw new ServerException("member " + ctx.memberId() + " is already running at " + duplicate.get()
                     + ", and two processes must never run as one member; stop and disable one of them");
+        }
+    }
+
+    /** Sockets cannot be bound again, so a new address needs a restart. The delay leaves a planned move to {@code MoveWatch}. */
+    private void requireCurrentAddress() throws IOException {
+        final InetAddress current = probe.newLocalAddress();
+        if (current == null) {
+            hadAddressAtNs = System.nanoTime();
+        } else if (System.nanoTime() - hadAddressAtNs > CATCH_UP_NS) {
+            throw new ServerException("the name of member " + ctx.memberId() + " now resolves to "
+                    + current.getHostAddress() + ", but it listens at "
+                    + probe.address().getHostAddress() + "; start it again to use the new address");
         }
     }
 

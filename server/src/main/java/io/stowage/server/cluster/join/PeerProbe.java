@@ -11,6 +11,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.UnsupportedAddressTypeException;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerProbe implements AutoCloseable {
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    private final int self;
     private final MemberEndpoints others;
     private final MemberNameResolver names;
     private final MemberEncryption encryption;
@@ -59,6 +61,7 @@ final class PeerProbe implements AutoCloseable {
             final MemberEncryption encryption,
             final long maxAgeNs)
             throws IOException {
+        this.self = self;
         this.others = members.without(self);
         this.names = names;
         this.encryption = encryption;
@@ -146,6 +149,17 @@ final class PeerProbe implements AutoCloseable {
 
     InetAddress address() {
         return socket.getLocalAddress();
+    }
+
+    /** Returns the address of this member's name if that has become another address of this machine, or else null. */
+    @Nullable
+    InetAddress newLocalAddress() throws IOException {
+        final InetAddress current = names.address(self);
+        final boolean isNew = current != null
+                && !current.isLoopbackAddress()
+                && !current.equals(address())
+                && !address().isAnyLocalAddress();
+        return isNew && NetworkInterface.getByInetAddress(current) != null ? current : null;
     }
 
     /** Returns the latest reply of each member, omitting those older than the maximum age. */

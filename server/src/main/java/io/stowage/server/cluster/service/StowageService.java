@@ -25,6 +25,7 @@ import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.ServerException;
 import io.stowage.server.admin.LoopMeter;
+import io.stowage.server.aeron.LogPageReclaimer;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.datagram.ChunkEntries;
 import io.stowage.server.cluster.datagram.ChunkFeed;

@@ -16,14 +16,15 @@ import io.stowage.engine.Limits;
 import io.stowage.server.HostFailedException;
 import io.stowage.server.ServerException;
 import io.stowage.server.admin.HostStatus;
+import io.stowage.server.aeron.BallotBackoff;
+import io.stowage.server.aeron.CatchUpBackoff;
+import io.stowage.server.aeron.ServiceClient;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
 import io.stowage.server.cluster.datagram.MemberDatagramListener;
 import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.join.Participant;
-import io.stowage.server.cluster.leadership.BallotBackoff;
-import io.stowage.server.cluster.leadership.CatchUpBackoff;
 import io.stowage.server.cluster.leadership.LeadershipTransfer;
 import io.stowage.server.cluster.leadership.LeadershipTransferRunner;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
@@ -321,17 +322,15 @@ public final class MemberAssembly implements AutoCloseable {
                         .errorHandler(host.storageErrors())
                         .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
-        final ConsensusModule launched =
-                joined.keep(ConsensusModule.launch(contexts.consensus(() -> memberProgress.position() > 0)
-                        .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
-                                .andThen(new CatchUpBackoff(module))
-                                .andThen(time -> AeronContexts.allowLocalIngress(module))
-                                .andThen(gate.observer(module)))
-                        .threadFactory(coreThreads())
-                        .errorHandler(gate::onConsensusError)
-                        .terminationHook(this::onTerminated)));
+        final ConsensusModule launched = joined.keep(gate.launch(contexts.consensus(() -> memberProgress.position() > 0)
+                .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
+                        .andThen(new CatchUpBackoff(module))
+                        .andThen(time -> AeronContexts.allowLocalIngress(module))
+                        .andThen(gate.observer(module)))
+                .threadFactory(coreThreads())
+                .errorHandler(gate::onConsensusError)
+                .terminationHook(this::onTerminated)));
         ctx.media().wakeups().addOwnClient(launched.context().aeron());
-        gate.onLaunch(launched);
         return launched;
     }
 

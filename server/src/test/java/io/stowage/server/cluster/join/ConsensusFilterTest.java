@@ -8,6 +8,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.members.ListedHosts;

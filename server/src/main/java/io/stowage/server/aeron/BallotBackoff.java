@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.leadership;
+package io.stowage.server.aeron;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;

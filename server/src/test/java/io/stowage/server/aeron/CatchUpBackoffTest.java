@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.leadership;
+package io.stowage.server.aeron;
 
 import static io.aeron.cluster.ElectionState.CANVASS;
 import static io.aeron.cluster.ElectionState.CLOSED;

@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.service;
+package io.stowage.server.aeron;
 
 import io.aeron.Image;
 import io.aeron.logbuffer.Header;
@@ -22,7 +22,7 @@ import org.agrona.DirectBuffer;
  * <p>It must run inside the subscriber's callback: flow control then keeps the writer from wrapping around, and the
  * buffers stay mapped. A busy log is left alone, because each freed page costs a page fault in the next round.
  */
-final class LogPageReclaimer {
+public final class LogPageReclaimer {
     private static final long INTERVAL_MS = 1_000;
 
     /** The growth per interval from which the log counts as busy. */
@@ -44,12 +44,12 @@ final class LogPageReclaimer {
     private long checkedPosition;
     private long freedPosition;
 
-    LogPageReclaimer(final LongSupplier appliedByAll) {
+    public LogPageReclaimer(final LongSupplier appliedByAll) {
         this.appliedByAll = appliedByAll;
     }
 
     /** Call with the arguments of each log entry. At most once per second of log time, it frees pages and allocates. */
-    void onEntry(final long timestampMs, final DirectBuffer buffer, final Header header) {
+    public void onEntry(final long timestampMs, final DirectBuffer buffer, final Header header) {
         // A reassembled message is a copy, with its header in another buffer.
         if (Math.abs(timestampMs - checkedAtMs) < INTERVAL_MS
                 || buffer.byteArray() != null

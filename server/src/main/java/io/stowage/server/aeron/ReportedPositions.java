@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.join;
+package io.stowage.server.aeron;
 
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;

@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.service;
+package io.stowage.server.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,10 @@
-package io.stowage.server.cluster.join;
+package io.stowage.server.aeron;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 
-/** Accesses fields of Aeron Cluster that have no accessor. No member starts if another Aeron version renames one. */
+/** Accesses fields of Aeron that have no accessor. No member starts if another Aeron version renames one. */
 final class AeronFields {
     private AeronFields() {}
 
@@ -39,12 +39,18 @@ final class AeronFields {
     }
 
     private static Field field(final Object owner, final String name) throws NoSuchFieldException {
-        final Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
+        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+            for (final Field field : type.getDeclaredFields()) {
+                if (field.getName().equals(name)) {
+                    field.setAccessible(true);
+                    return field;
+                }
+            }
+        }
+        throw new NoSuchFieldException(name);
     }
 
     private static LinkageError unsupported(final ReflectiveOperationException cause) {
-        return new LinkageError("this version of Aeron Cluster is not supported", cause);
+        return new LinkageError("this version of Aeron is not supported", cause);
     }
 }

@@ -1,7 +1,8 @@
-package io.stowage.server.cluster.join;
+package io.stowage.server.aeron;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
@@ -13,8 +14,9 @@ import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
-import io.stowage.server.cluster.log.LogState;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +31,11 @@ import org.jspecify.annotations.Nullable;
  *       majority still follows that leader after the ballot. A leader that needs such a member for its majority steps down.
  * </ul>
  */
-final class TermGuard {
+public final class TermGuard {
     /** An unused SBE template ID, written into a message to make Aeron skip it. */
     private static final short IGNORED = 0;
 
-    private static final long NONE = LogState.NO_TERM;
+    private static final long NONE = Aeron.NULL_VALUE;
 
     private final long settleNs;
     private final AtomicLong oldestTermToFollow = new AtomicLong(NONE);
@@ -57,7 +59,7 @@ final class TermGuard {
      * @param settleNs how long to wait before resolving a conflict between a leader and a member that voted in a later
      *     term. It must let the ballot end, and peer replies from before it expire.
      */
-    TermGuard(final long settleNs) {
+    public TermGuard(final long settleNs) {
         this.settleNs = settleNs;
     }
 
@@ -65,7 +67,7 @@ final class TermGuard {
      * Sets the term of the member's last vote, as read from disk at startup, so that it does not follow a leader of an
      * earlier term. The candidate is not stored, so the vote is assumed to have been for another member.
      */
-    void onStart(final long storedTerm) {
+    public void onStart(final long storedTerm) {
         votedTerm = storedTerm;
         oldestTermToFollow.set(storedTerm);
     }
@@ -82,7 +84,7 @@ final class TermGuard {
      * Records the terms in which this member leads and has voted. On a new leader, also caps the log positions that
      * followers reported in other terms. Called in each duty cycle of the consensus module; does not allocate.
      */
-    void observe(final ConsensusModule.Context module) {
+    public void observe(final ConsensusModule.Context module) {
         final long step = module.electionStateCounter().getPlain();
         final boolean isClosed = step == ElectionState.CLOSED.code();
         if (isClosed && isElected) {
@@ -113,18 +115,20 @@ final class TermGuard {
      * Resolves term conflicts that have outlasted the settling time. Allows this member to follow a majority-confirmed
      * leader despite its own vote in a later term. If this member leads without a majority while another has voted in a
      * later term, schedules its step-down.
+     *
+     * @param confirmedTerm the term of the leader that a majority follows, if there is one.
+     * @param needsLaterVoter whether the leader of a term needs a member that has voted in a later one.
      */
-    void review(final JoinRules rules, final long nowNs) {
+    public void review(final Optional<Long> confirmedTerm, final LongPredicate needsLaterVoter, final long nowNs) {
         final long oldest = oldestTermToFollow.get();
         if (oldest != reviewedTerm) {
             reviewedTerm = oldest;
             reviewedSinceNs = nowNs;
         } else if (nowNs - reviewedSinceNs > settleNs) {
-            rules.confirmedLeader()
-                    .ifPresent(leader -> oldestTermToFollow.compareAndSet(oldest, Math.min(oldest, leader.term())));
+            confirmedTerm.ifPresent(term -> oldestTermToFollow.compareAndSet(oldest, Math.min(oldest, term)));
         }
         final long led = ledTerm;
-        if (led == NONE || !rules.needsLaterVoter(led)) {
+        if (led == NONE || !needsLaterVoter.test(led)) {
             unopposedAtNs = nowNs;
         }
         termToEnd = nowNs - unopposedAtNs > settleNs ? led : NONE;
@@ -138,7 +142,7 @@ final class TermGuard {
      *     False while a leader may run an earlier release, which would wait for this member forever instead of stepping
      *     down.
      */
-    void correct(final UnsafeBuffer datagram, final int length, final boolean leadersStepDown) {
+    public void correct(final UnsafeBuffer datagram, final int length, final boolean leadersStepDown) {
         int frame = 0;
         while (frame + DataHeaderFlyweight.HEADER_LENGTH < length) {
             final int frameLength = FrameDescriptor.frameLength(datagram, frame);

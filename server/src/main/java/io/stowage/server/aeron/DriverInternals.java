@@ -1,4 +1,4 @@
-package io.stowage.server.driver;
+package io.stowage.server.aeron;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
@@ -6,26 +6,23 @@ import io.aeron.driver.Receiver;
 import io.aeron.driver.Sender;
 import io.aeron.status.HeartbeatTimestamp;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.broadcast.BroadcastBufferDescriptor;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.status.CountersReader;
-import org.agrona.nio.TransportPoller;
 
 /**
- * The parts of a media driver in shared threading mode that {@link DriverScheduler} needs. Aeron has no accessors for
+ * The parts of a media driver in shared threading mode that {@code DriverScheduler} needs. Aeron has no accessors for
  * its agents and its selector, so they are found by reflection; a version that moves them fails at startup.
  */
-final class DriverInternals {
+public final class DriverInternals {
     private final MediaDriver.Context context;
     private final Agent all;
     private final Sender sender;
@@ -35,42 +32,31 @@ final class DriverInternals {
     private final RingBuffer commands;
     private final UnsafeBuffer broadcasts;
 
-    DriverInternals(final MediaDriver driver, final MappedByteBuffer cnc) {
+    public DriverInternals(final MediaDriver driver, final MappedByteBuffer cnc) {
         context = driver.context();
-        all = ((AgentRunner) field(MediaDriver.class, "sharedRunner", driver)).agent();
-        final Agent[] agents = (Agent[]) field(CompositeAgent.class, "agents", all);
+        all = ((AgentRunner) AeronFields.get(driver, "sharedRunner")).agent();
+        final Agent[] agents = (Agent[]) AeronFields.get(all, "agents");
         sender = (Sender) agents[0];
         receiver = (Receiver) agents[1];
         // A selector of our own would delay the closing of sockets, and so the reuse of their ports.
-        selector = (Selector) field(
-                TransportPoller.class, "selector", field(MediaDriver.Context.class, "dataTransportPoller", context));
+        selector = (Selector) AeronFields.get(context, "dataTransportPoller", "selector");
         wakeUp = selector::wakeup;
         final UnsafeBuffer metaData = CncFileDescriptor.createMetaDataBuffer(cnc);
         commands = new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(cnc, metaData));
         broadcasts = CncFileDescriptor.createToClientsBuffer(cnc, metaData);
     }
 
-    private static Object field(final Class<?> type, final String name, final Object owner) {
-        try {
-            final Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field.get(owner);
-        } catch (final ReflectiveOperationException e) {
-            throw new LinkageError("this version of Aeron is not supported", e);
-        }
-    }
-
     /** Sends at most one datagram of each stream. */
-    void send() {
+    public void send() {
         run(sender);
     }
 
-    void receive() {
+    public void receive() {
         run(receiver);
     }
 
     /** Runs a whole duty cycle, which also updates flow control and checks timers. */
-    void runCycle() {
+    public void runCycle() {
         run(all);
     }
 
@@ -83,7 +69,7 @@ final class DriverInternals {
     }
 
     /** Blocks until a data socket is readable, and returns whether one is. The timeout is at least a millisecond. */
-    boolean awaitData(final long timeoutNs) {
+    public boolean awaitData(final long timeoutNs) {
         try {
             return selector.select(key -> {}, Math.max(1, TimeUnit.NANOSECONDS.toMillis(timeoutNs))) > 0;
         } catch (final IOException e) {
@@ -93,12 +79,12 @@ final class DriverInternals {
     }
 
     /** Returns the action that ends {@link #awaitData}. */
-    Runnable wakeUp() {
+    public Runnable wakeUp() {
         return wakeUp;
     }
 
     /** Returns a value that grows with each command from a client, and each response or notification to one. */
-    long controlPosition() {
+    public long controlPosition() {
         return commands.producerPosition()
                 + commands.consumerPosition()
                 + broadcasts.getLongVolatile(broadcasts.capacity()
@@ -107,7 +93,7 @@ final class DriverInternals {
     }
 
     /** Returns whether the IDs of all connected Aeron clients pass a test. */
-    boolean allClientsMatch(final LongPredicate test) {
+    public boolean allClientsMatch(final LongPredicate test) {
         final CountersReader counters = context.countersManager();
         for (int id = 0;
                 id <= counters.maxCounterId() && counters.getCounterState(id) != CountersReader.RECORD_UNUSED;

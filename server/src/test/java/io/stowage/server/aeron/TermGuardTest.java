@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.join;
+package io.stowage.server.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.start;
+package io.stowage.server.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * custom lock is therefore not held once the client is closed, when everything that it guards refuses to work anyway.
  * The client still unmaps nothing before the service has ended.
  */
-final class ServiceClient {
+public final class ServiceClient {
     private ServiceClient() {}
 
-    static Aeron connect(final String aeronDirectory, final Wakeups wakeups, final ErrorHandler errorHandler) {
+    public static Aeron connect(final String aeronDirectory, final Wakeups wakeups, final ErrorHandler errorHandler) {
         final LockUntilClosed lock = new LockUntilClosed();
         final Aeron aeron = wakeups.connect(new Aeron.Context()
                 .aeronDirectoryName(aeronDirectory)

@@ -1,4 +1,4 @@
-package io.stowage.server.driver;
+package io.stowage.server.aeron;
 
 import io.aeron.driver.MediaDriver;
 import io.stowage.probe.MemoryPages;
