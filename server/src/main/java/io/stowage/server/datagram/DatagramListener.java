@@ -172,8 +172,8 @@ public final class DatagramListener implements AutoCloseable {
     private void send(final byte[] datagram, final int length, final SocketAddress to) {
         try {
             channel.send(ByteBuffer.wrap(datagram, 0, length), to);
-        } catch (final IOException e) {
-            errorHandler.onError(e);
+        } catch (final IOException unreachable) {
+            link.countDropped();
         }
     }
 

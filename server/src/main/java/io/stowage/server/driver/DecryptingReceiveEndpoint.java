@@ -2,7 +2,6 @@ package io.stowage.server.driver;
 
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.media.UdpChannelTransport;
 import io.aeron.logbuffer.FrameDescriptor;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -30,9 +28,6 @@ import org.agrona.concurrent.status.AtomicCounter;
  * the hooks. Confined to the driver's receiver thread.
  */
 final class DecryptingReceiveEndpoint extends DrainingReceiveEndpoint {
-    /** As in Aeron, an endpoint with several sockets stops replying to a source that has been idle for this long. */
-    private static final long SOURCE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-
     private final MemberEncryption encryption;
     private final DriverIdleStrategy activity;
     private final DatagramFilter filter;
@@ -108,18 +103,6 @@ final class DecryptingReceiveEndpoint extends DrainingReceiveEndpoint {
     }
 
     @Override
-    protected void send(final ByteBuffer frame, final int length, final ImageConnection[] connections) {
-        final long nowNs = context.receiverCachedNanoClock().nanoTime();
-        for (int index = 0; index < connections.length; index++) {
-            final ImageConnection connection = connections[index];
-            if (connection != null
-                    && (!hasDestinationControl() || nowNs - connection.timeOfLastActivityNs < SOURCE_TIMEOUT_NS)) {
-                send(frame.position(0), length, index, connection.controlAddress);
-            }
-        }
-    }
-
-    @Override
     protected void send(
             final ByteBuffer frame, final int length, final int transportIndex, final InetSocketAddress destination) {
         if (!hasDestination(transportIndex)) {
@@ -170,7 +153,7 @@ final class DecryptingReceiveEndpoint extends DrainingReceiveEndpoint {
                         (InetSocketAddress) socket.receiveDatagramChannel().getLocalAddress(),
                         (datagram, destination) -> {
                             super.send(datagram, datagram.remaining(), transportIndex, destination);
-                            return !datagram.hasRemaining();
+                            return true;
                         });
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);

@@ -20,6 +20,7 @@ import io.aeron.protocol.SetupFlyweight;
 import io.stowage.server.encryption.MemberEncryption;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,6 +37,11 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
      */
     static final int MAX_DATAGRAMS = 256;
 
+    /** As in Aeron, an endpoint with several sockets stops replying to a source that has been idle for this long. */
+    private static final long SOURCE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    /** An idle source sends a heartbeat every second. */
+    private static final long RESPONSIVE_NS = TimeUnit.MILLISECONDS.toNanos(1_250);
+
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
 
     /** The indexes of a follower's sockets while it has two: it adds the catch-up replay first. */
@@ -43,6 +49,8 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private static final int LIVE_TRANSPORT = 1;
 
+    private final SocketWriter writer = new SocketWriter(context);
+    private boolean isPeerResponsive = true;
     private final Received received;
     private final DriverIdleStrategy activity;
     private final DatagramFilter filter;
@@ -120,6 +128,42 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
                 sendTo(reply, source);
             }
         }
+    }
+
+    @Override
+    public void openDatagramChannel(final AtomicCounter status) {
+        super.openDatagramChannel(status);
+        writer.sizeBuffer(sendDatagramChannel);
+    }
+
+    @Override
+    protected void send(final ByteBuffer frame, final int length, final ImageConnection[] connections) {
+        final long nowNs = context.receiverCachedNanoClock().nanoTime();
+        for (int index = 0; index < connections.length; index++) {
+            final ImageConnection connection = connections[index];
+            if (connection != null
+                    && (!hasDestinationControl() || nowNs - connection.timeOfLastActivityNs < SOURCE_TIMEOUT_NS)) {
+                isPeerResponsive = nowNs - connection.timeOfLastActivityNs < RESPONSIVE_NS;
+                send(frame.position(0), length, index, connection.controlAddress);
+            }
+        }
+        // All other sends answer a datagram that has just arrived.
+        isPeerResponsive = true;
+    }
+
+    @Override
+    protected void send(
+            final ByteBuffer frame, final int length, final int transportIndex, final InetSocketAddress peer) {
+        if (!hasDestinationControl()) {
+            sendTo(frame, peer);
+        } else if (hasDestination(transportIndex)) {
+            writer.send(destination(transportIndex).receiveDatagramChannel(), frame, peer, false);
+        }
+    }
+
+    @Override
+    public int sendTo(final ByteBuffer frame, final InetSocketAddress peer) {
+        return writer.send(sendDatagramChannel, frame, peer, isPeerResponsive) ? frame.remaining() : 0;
     }
 
     @Override

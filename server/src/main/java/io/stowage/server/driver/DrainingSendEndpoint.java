@@ -28,7 +28,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * carries hundreds of streams to one destination, as in a process with many clients. The counterpart of
  * {@link DrainingReceiveEndpoint}. Confined to the driver's sender thread.
  */
-public class DrainingSendEndpoint extends ResolvingSendEndpoint {
+public class DrainingSendEndpoint extends IsolatingSendEndpoint {
     private final HeartbeatThrottle heartbeats = new HeartbeatThrottle();
     private final DataHeaderFlyweight outgoing = new DataHeaderFlyweight();
     private final Received received;
@@ -42,7 +42,7 @@ public class DrainingSendEndpoint extends ResolvingSendEndpoint {
             final Received received,
             final DriverIdleStrategy activity,
             final DatagramFilter filter) {
-        super(channel, status, context, filter);
+        super(channel, status, context);
         this.received = received;
         this.activity = activity;
         this.filter = filter;
@@ -77,14 +77,23 @@ public class DrainingSendEndpoint extends ResolvingSendEndpoint {
         return sent;
     }
 
-    int transmit(final ByteBuffer datagram) {
-        return super.send(datagram);
-    }
-
     private static boolean isData(final DataHeaderFlyweight frame) {
         final int type = frame.headerType();
         return (type == DataHeaderFlyweight.HDR_TYPE_DATA || type == DataHeaderFlyweight.HDR_TYPE_PAD)
                 && frame.frameLength() > 0;
+    }
+
+    /** Aeron resolves a name again only while its address is silent, but another member may have taken that address. */
+    @Override
+    public void checkForReResolution(final long nowNs, final DriverConductorProxy conductor) {
+        super.checkForReResolution(nowNs, conductor);
+        for (int i = 0; i < destinations.size(); i++) {
+            final String endpoint = destinations.get(i).endpoint();
+            final InetSocketAddress address = destinations.get(i).peer().address;
+            if (!address.isUnresolved() && filter.hasMoved(endpoint, address.getAddress())) {
+                conductor.reResolveEndpoint(endpoint, this, address);
+            }
+        }
     }
 
     @Override
