@@ -5,6 +5,7 @@ import io.stowage.system.fault.Fault;
 import io.stowage.system.fault.FaultKind;
 import io.stowage.system.fault.Injector;
 import io.stowage.system.fault.Schedule;
+import io.stowage.system.fault.ServiceCheck;
 import io.stowage.system.history.CoverageCheck;
 import io.stowage.system.history.Operation;
 import io.stowage.system.history.Operation.Outcome;
@@ -28,7 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs rounds of faults against three members under load. The cluster must heal after each round, and the history must pass all checks. */
+/** Runs rounds of faults against three or five members under load. The cluster must heal after each round, and the history must pass all checks. */
 public final class FaultSuite {
     private static final int VIOLATIONS_SHOWN = 3;
     private static final int ACKNOWLEDGEMENTS_BETWEEN_ROUNDS = 10;
@@ -45,7 +46,7 @@ public final class FaultSuite {
         this.options = options;
         timeline = new Timeline(Files.createDirectories(options.output()).resolve("timeline.txt"));
         timeline.log(options.toString());
-        cluster = new Cluster(options.launcher(), options.settings(), options.output(), timeline);
+        cluster = new Cluster(options.members(), options.launcher(), options.settings(), options.output(), timeline);
         schedule = new Schedule(options.seed(), options.kinds());
     }
 
@@ -134,7 +135,7 @@ public final class FaultSuite {
                     options.output().resolve("history.txt"),
                     recorded.stream().map(each -> each + "\n").collect(Collectors.joining()));
             final List<Operation> history = workload.history().until(validUntilNs);
-            report(RegisterCheck.violations(history));
+            report(RegisterCheck.violations(workload.backups().addTo(history, validUntilNs)));
             report(PositionCheck.violations(history));
             report(SpaceCheck.violations(history, Workload.SEGMENTS_PER_CHUNK));
         }
@@ -157,7 +158,8 @@ public final class FaultSuite {
             round.forEach(fault -> faultCounts.merge(fault.kind(), 1, Integer::sum));
             inject(round, workload);
             final boolean mayLoseCommands =
-                    cluster.machines().stream().filter(Machine::takeLostWrites).count() > 1 && !options.isDurable();
+                    cluster.machines().stream().filter(Machine::takeLostWrites).count() > cluster.minority()
+                            && !options.isDurable();
             if (!mayLoseCommands
                     && !PositionCheck.violations(workload.history().operations())
                             .isEmpty()) {
@@ -176,9 +178,10 @@ public final class FaultSuite {
 
     private void inject(final List<Fault> round, final Workload workload) {
         timeline.log("round: " + round.stream().map(Fault::kind).toList());
+        final ServiceCheck service = new ServiceCheck(cluster.minority(), workload, timeline);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            round.forEach(
-                    fault -> threads.execute(new Injector(fault, round.size() == 1, cluster, workload, timeline)));
+            round.forEach(fault ->
+                    threads.execute(new Injector(fault, round.size() == 1, service, cluster, workload, timeline)));
         }
     }
 

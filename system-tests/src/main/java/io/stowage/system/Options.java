@@ -14,9 +14,16 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** The command line of the suite. */
-record Options(Duration duration, long seed, Set<FaultKind> kinds, List<String> settings, Path launcher, Path output) {
+record Options(
+        Duration duration,
+        long seed,
+        int members,
+        Set<FaultKind> kinds,
+        List<String> settings,
+        Path launcher,
+        Path output) {
     static final String USAGE =
-            "usage: .ci/faults cluster SECONDS [SEED] [--faults KIND,...] [--without KIND,...] [--set KEY=VALUE]... [--launcher FILE] [--output DIRECTORY]";
+            "usage: .ci/faults cluster SECONDS [SEED] [--members 3|5] [--faults KIND,...] [--without KIND,...] [--set KEY=VALUE]... [--launcher FILE] [--output DIRECTORY]";
 
     static Options parse(final Path checkout, final List<String> arguments) {
         final Deque<String> rest = new ArrayDeque<>(arguments);
@@ -26,11 +33,13 @@ record Options(Duration duration, long seed, Set<FaultKind> kinds, List<String> 
                 : Long.parseLong(next(rest));
         final Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
         final List<String> settings = new ArrayList<>();
+        int members = 3;
         Path launcher = checkout.resolve("stowage");
         Path output = checkout.resolve("system-tests/target/runs/" + seed + "-" + System.currentTimeMillis());
         while (!rest.isEmpty()) {
             final String option = next(rest);
             switch (option) {
+                case "--members" -> members = Integer.parseInt(next(rest));
                 case "--faults" -> kinds.retainAll(parseKinds(next(rest)));
                 case "--without" -> kinds.removeAll(parseKinds(next(rest)));
                 case "--set" -> settings.add(next(rest));
@@ -39,13 +48,17 @@ record Options(Duration duration, long seed, Set<FaultKind> kinds, List<String> 
                 default -> throw new IllegalArgumentException("unknown option " + option);
             }
         }
+        if (members != 3 && members != 5) {
+            throw new IllegalArgumentException("--members must be 3 or 5");
+        }
         if (kinds.isEmpty()) {
             throw new IllegalArgumentException("no kind of fault is left");
         }
         if (Files.exists(output.resolve("timeline.txt"))) {
             throw new IllegalArgumentException(output + " holds the files of another run");
         }
-        return new Options(duration, seed, kinds, settings, launcher.toAbsolutePath(), output.toAbsolutePath());
+        return new Options(
+                duration, seed, members, kinds, settings, launcher.toAbsolutePath(), output.toAbsolutePath());
     }
 
     /**

@@ -26,6 +26,10 @@ final class Client {
 
     static final long SEGMENT_BYTES = 256L << 20;
 
+    /** Items for a tier that no chunk has. They make each reservation longer than a packet. */
+    private static final String PADDING =
+            ",{\"tier\":\"PERFORMANCE\",\"provision\":\"THICK\",\"replicas\":1,\"extents\":1}".repeat(64);
+
     /**
      * The source of written setting values and of space report versions: unique, increasing, and above the settings'
      * defaults.
@@ -79,7 +83,7 @@ final class Client {
     boolean reserve(final int extentManager, final int replicas) {
         final String request = """
                 {"command":"reserveForAllocation","em":%s,"version":%s,
-                 "items":[{"tier":"CAPACITY","provision":"THICK","replicas":%s,"extents":1}]}""".formatted(extentManager, version, replicas);
+                 "items":[{"tier":"CAPACITY","provision":"THICK","replicas":%s,"extents":1}%s]}""".formatted(extentManager, version, replicas, PADDING);
         return call(
                 request,
                 body -> new Reserve(body.at("/items/0/locations/0")

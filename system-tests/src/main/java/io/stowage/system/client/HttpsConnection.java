@@ -3,6 +3,7 @@ package io.stowage.system.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.stowage.client.TlsFiles;
+import io.stowage.system.machine.Cluster;
 import io.stowage.system.machine.Network;
 import io.stowage.system.machine.Shell;
 import io.stowage.system.machine.Timeline;
@@ -28,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class HttpsConnection implements Connection {
     private static final String CONTENT_LENGTH = "content-length:";
 
+    private final Network network;
     private final SSLContext tls;
     private final String secret;
     private final int timeoutMs;
@@ -35,7 +37,9 @@ final class HttpsConnection implements Connection {
     private Socket tcp = new Socket();
     private @Nullable SSLSocket socket;
 
-    HttpsConnection(final Path clientFiles, final int timeoutMs, final int firstMember) {
+    HttpsConnection(final Cluster cluster, final String role, final int timeoutMs, final int firstMember) {
+        final Path clientFiles = cluster.clientFiles(role);
+        network = cluster.network();
         tls = new TlsFiles(clientFiles.resolve("ca.crt"), null, null).read();
         secret = Shell.run("grep -m 1 '^[A-Z_]*=' \"$1\"", clientFiles.resolve("secrets"));
         this.timeoutMs = timeoutMs;
@@ -52,9 +56,17 @@ final class HttpsConnection implements Connection {
                 + "\r\nAuthorization: Bearer " + secret + "\r\nContent-Length: " + json.length() + "\r\n\r\n" + json);
         if (!reply.isAcknowledged()) {
             close();
-            member = (member + 1) % Network.MEMBERS.size();
+            member = (member + 1) % network.members().size();
         }
         return reply;
+    }
+
+    /** Returns the open socket, which the caller must close, and uses a new one for the next request. */
+    Socket leak() {
+        final Socket leaked = tcp;
+        tcp = new Socket();
+        socket = null;
+        return leaked;
     }
 
     @Override
@@ -88,7 +100,7 @@ final class HttpsConnection implements Connection {
         tcp.setSoLinger(true, 0);
         tcp.setTcpNoDelay(true);
         tcp.setSoTimeout(timeoutMs);
-        tcp.connect(new InetSocketAddress(InetAddress.ofLiteral(Network.address(member)), Network.TLS_PORT), timeoutMs);
+        tcp.connect(new InetSocketAddress(InetAddress.ofLiteral(network.address(member)), Network.TLS_PORT), timeoutMs);
         final SSLSocket secure =
                 (SSLSocket) tls.getSocketFactory().createSocket(tcp, Network.hostName(member), Network.TLS_PORT, true);
         final SSLParameters parameters = secure.getSSLParameters();

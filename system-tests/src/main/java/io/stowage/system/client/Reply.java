@@ -8,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 record Reply(Outcome outcome, int member, JsonNode body) {
     static Reply of(final int member, final JsonNode body) {
         final Outcome outcome = switch (body.path("result").asString()) {
-            case "OK", "NO_SPACE", "NO_DOMAIN" -> Outcome.ACKNOWLEDGED;
+            case "OK", "PARTIAL", "NO_SPACE", "NO_DOMAIN" -> Outcome.ACKNOWLEDGED;
             case "OUTCOME_UNKNOWN" -> Outcome.ABANDONED;
             default -> Outcome.REFUSED;
         };

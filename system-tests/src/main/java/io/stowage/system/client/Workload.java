@@ -45,6 +45,7 @@ public final class Workload implements AutoCloseable {
     private final List<Client> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final HttpsConnection setup;
+    private final Backups backups;
     private final OwnDriver driver = OwnDriver.launch(context ->
             context.sharedIdleStrategy(new SleepingMillisIdleStrategy(5)).errorHandler(_ -> {}));
     private volatile boolean isRunning = true;
@@ -53,11 +54,16 @@ public final class Workload implements AutoCloseable {
         this.cluster = cluster;
         this.timeline = timeline;
         seeds = new SplittableRandom(seed);
+        backups = new Backups(cluster, timeline);
         setup = https("operator", PATIENT_MS);
     }
 
     public History history() {
         return history;
+    }
+
+    public Backups backups() {
+        return backups;
     }
 
     public void start() {
@@ -97,7 +103,7 @@ public final class Workload implements AutoCloseable {
      * only logged.
      */
     public void snapshot(final int timeoutMs) {
-        try (HttpsConnection connection = new HttpsConnection(cluster.clientFiles("operator"), timeoutMs, leader())) {
+        try (HttpsConnection connection = new HttpsConnection(cluster, "operator", timeoutMs, leader())) {
             timeline.log(
                     "snapshot: " + connection.post("/v1/cluster/snapshot", "").body());
         }
@@ -187,13 +193,13 @@ public final class Workload implements AutoCloseable {
     }
 
     private HttpsConnection https(final String role, final int timeoutMs) {
-        return new HttpsConnection(cluster.clientFiles(role), timeoutMs, 0);
+        return new HttpsConnection(cluster, role, timeoutMs, 0);
     }
 
     private Connection tls() {
         final Path files = cluster.clientFiles("operator");
         return new SdkConnection(new SessionContext()
-                .channel(Network.MEMBERS.stream()
+                .channel(cluster.network().members().stream()
                         .map(member -> Network.hostName(member) + ":" + Network.TLS_PORT)
                         .collect(Collectors.joining(",", "tls:", "")))
                 .tls(new TlsConnector(new TlsFiles(
@@ -202,7 +208,7 @@ public final class Workload implements AutoCloseable {
 
     private Connection aeron() {
         return new SdkConnection(new SessionContext()
-                .channel("cluster:" + Network.memberList())
+                .channel("cluster:" + cluster.network().memberList())
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .errorHandler(error -> timeline.log("Aeron client: " + error))
                 .secretsFile(cluster.clientFiles("operator").resolve("secrets")));

@@ -22,19 +22,27 @@ public enum FaultKind {
     FULL_DISK,
     READ_ONLY_DISK,
     LOST_SHARED_MEMORY,
-    DNS;
+    DNS,
+    REFUSED_SENDS,
+    UNANSWERED_ARP,
+    SMALL_MTU,
+    LOST_LARGE_PACKETS,
+    CHANGED_ADDRESSES,
+    FLIPPED_BIT,
+    GREEDY_CLIENT,
+    BACKUP;
 
     /**
      * Returns whether this kind may be injected in addition to the first fault of a round. False for kinds that replace
-     * a data directory, make a disk read-only, or must run alone.
+     * or damage a data directory, make a disk read-only, or must run alone.
      */
     boolean canBeAdded() {
-        return this != WIPED && this != FOREIGN && this != READ_ONLY_DISK && !isStaged();
+        return this != WIPED && this != FOREIGN && this != READ_ONLY_DISK && this != FLIPPED_BIT && !isStaged();
     }
 
     /** Returns whether this kind sets up a specific scenario that a concurrent fault would disturb. */
     boolean isStaged() {
-        return this == DEPOSED_LEADER || this == WIPED_VOTER;
+        return this == DEPOSED_LEADER || this == WIPED_VOTER || this == CHANGED_ADDRESSES;
     }
 
     public static FaultKind parse(final String name) {

@@ -1,5 +1,6 @@
 package io.stowage.system.fault;
 
+import io.stowage.system.client.GreedyClient;
 import io.stowage.system.client.Workload;
 import io.stowage.system.machine.Cluster;
 import io.stowage.system.machine.ExitCause;
@@ -9,6 +10,7 @@ import io.stowage.system.machine.Network;
 import io.stowage.system.machine.Repair;
 import io.stowage.system.machine.Timeline;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -17,11 +19,17 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Injects one fault, keeps it for its duration, and lifts it. */
 public final class Injector implements Runnable {
+    /** Shorter faults are lifted on time, so that some end in the middle of a failover. */
+    private static final long CHECKED_FROM_MS = 3000;
+
     private final Fault fault;
     private final boolean isAlone;
+    private final ServiceCheck service;
     private final Cluster cluster;
     private final Network network;
     private final Workload workload;
@@ -30,16 +38,18 @@ public final class Injector implements Runnable {
 
     /**
      * Creates an injector. If the fault is the only one in its round ({@code isAlone}), the injector also checks the
-     * cluster's behaviour during the fault.
+     * exit or backup that it expects.
      */
     public Injector(
             final Fault fault,
             final boolean isAlone,
+            final ServiceCheck service,
             final Cluster cluster,
             final Workload workload,
             final Timeline timeline) {
         this.fault = fault;
         this.isAlone = isAlone;
+        this.service = service;
         this.cluster = cluster;
         this.workload = workload;
         this.timeline = timeline;
@@ -54,40 +64,56 @@ public final class Injector implements Runnable {
         final Machine target = after(leader, fault.target());
         log("begins; member " + leader.id() + " was the last leader, the target is member " + target.id());
         final Repair repair = inject(leader, target);
+        final long injectedNs = timeline.nowNs();
         Timeline.sleep(fault.durationMs());
+        if (fault.durationMs() >= CHECKED_FROM_MS) {
+            service.await(fault.kind(), injectedNs);
+        }
         repair.run();
         log("lifted");
     }
 
     private Repair inject(final Machine leader, final Machine target) {
         return switch (fault.kind()) {
-            case PARTITION -> partition(target);
-            case ONE_WAY_PARTITION -> oneWayPartition(target, choose("outgoing", List.of(true, false)));
-            case DEPOSED_LEADER -> deposeLeader(leader);
-            case PAUSE -> target.supervisor().pause();
+            case PARTITION -> partition(service.affect(target));
+            case ONE_WAY_PARTITION -> oneWayPartition(service.affect(target), choose("outgoing", List.of(true, false)));
+            case DEPOSED_LEADER -> oneWayPartition(service.affect(leader), true);
+            case PAUSE -> service.affect(target).supervisor().pause();
             case KILL ->
                 onEach(oneOrAll(target), machine -> machine.supervisor().kill());
-            case POWER_CUT -> target.cutPower();
-            case POWER_CUT_OF_ALL -> cutPower(cluster.machines());
+            case POWER_CUT -> cutPower(minority(target));
+            case POWER_CUT_OF_ALL -> cutPower(service.affect(cluster.machines()));
             case POWER_CUT_IN_SNAPSHOT -> cutPowerInSnapshot(target);
-            case POWER_CUT_IN_ELECTION -> cutPowerInElection(leader);
-            case WIPED -> wipe(target);
+            case POWER_CUT_IN_ELECTION -> cutPowerInElection(service.affect(leader));
+            case WIPED -> wipe(service.affect(target));
             case WIPED_VOTER -> wipeVoter(leader);
-            case FOREIGN -> bootForeign(target);
+            case FOREIGN -> bootForeign(service.affect(target));
             case SLOW_DISK -> slowDisks(target);
             case FULL_DISK -> fillDisks(target);
-            case READ_ONLY_DISK -> expectExit(target).and(target.makeDiskReadOnly());
-            case LOST_SHARED_MEMORY -> deleteSharedMemory(target);
+            case READ_ONLY_DISK -> expectExit(service.affect(target)).and(target.makeDiskReadOnly());
+            case LOST_SHARED_MEMORY -> deleteSharedMemory(service.affect(target));
             case DNS -> failOverWithoutDns(leader);
+            case REFUSED_SENDS -> refuseSends(target, choose("route withdrawn", List.of(true, false)));
+            case UNANSWERED_ARP -> onEach(minority(target), machine -> network.unplug(machine.id()));
+            case SMALL_MTU -> onEach(network.members(), network::lowerMtu);
+            case LOST_LARGE_PACKETS ->
+                network.dropLargePackets(service.affect(target).id());
+            case CHANGED_ADDRESSES -> changeAddresses(oneOrAll(target));
+            case FLIPPED_BIT -> flipBit(service.affect(target));
+            case GREEDY_CLIENT -> GreedyClient.start(cluster, leader.id(), timeline);
+            case BACKUP -> backUp();
         };
     }
 
     private Repair partition(final Machine target) {
-        final int next = after(target, 1).id();
-        final int last = after(target, 2).id();
+        final List<Integer> peers = others(target).stream().map(Machine::id).toList();
         final List<Integer> hosts = choose(
                 "cut off from hosts",
-                List.of(List.of(next), List.of(next, last), List.of(next, last, Network.CLIENTS)));
+                List.of(
+                        peers.subList(0, 1),
+                        peers,
+                        Stream.concat(peers.stream(), Stream.of(Network.CLIENTS))
+                                .toList()));
         return onEach(hosts, host -> network.disconnect(target.id(), host));
     }
 
@@ -95,15 +121,6 @@ public final class Injector implements Runnable {
         return onEach(
                 others(target),
                 other -> isOutgoing ? network.drop(target.id(), other.id()) : network.drop(other.id(), target.id()));
-    }
-
-    /**
-     * Drops the leader's packets to the other members, so that requests queue up in it and another member is elected.
-     * The returned action ends the partition; if no other fault runs, it first waits until the cluster acknowledges
-     * requests again.
-     */
-    private Repair deposeLeader(final Machine leader) {
-        return expectAcknowledgements().and(oneWayPartition(leader, true));
     }
 
     private Repair cutPower(final List<Machine> machines) {
@@ -129,23 +146,21 @@ public final class Injector implements Runnable {
     }
 
     /**
-     * Makes one follower miss acknowledged commands, then wipes another member and lets it reach only that follower. If
+     * Makes a minority miss acknowledged commands, then wipes another member and lets it reach only that minority. If
      * the wiped member voted, those commands would be lost. Returns the action that ends the partitions.
      */
     private Repair wipeVoter(final Machine leader) {
-        final Machine lagging = after(leader, random.nextInt(1, 3));
-        final Machine wiped = others(lagging).get(random.nextInt(2));
-        final Machine complete = others(lagging).stream()
-                .filter(machine -> !machine.equals(wiped))
-                .findFirst()
-                .orElseThrow();
-        log("member " + lagging.id() + " lags, member " + wiped.id() + " is wiped");
+        final List<Machine> lagging = minority(after(leader, random.nextInt(1, 3)));
+        final List<Machine> complete = new ArrayList<>(cluster.machines());
+        complete.removeAll(lagging);
+        final Machine wiped = complete.remove(random.nextInt(complete.size()));
+        log("members " + lagging.stream().map(Machine::id).toList() + " lag, member " + wiped.id() + " is wiped");
         // Use a partition, because a restarted member would wait a minute for the third one before it requests votes.
-        final Repair laggingToComplete = network.disconnect(lagging.id(), complete.id());
-        final Repair laggingToWiped = network.disconnect(lagging.id(), wiped.id());
-        expectAcknowledgements().run();
-        final Repair restart = wiped.reinstall(cluster.initialFiles(wiped));
-        final Repair wipedToComplete = network.disconnect(wiped.id(), complete.id());
+        final Repair laggingToComplete = onEach(lagging, machine -> disconnect(machine, complete));
+        final Repair laggingToWiped = disconnect(wiped, lagging);
+        service.await(fault.kind(), timeline.nowNs());
+        final Repair restart = service.affect(wiped).reinstall(cluster.initialFiles(wiped));
+        final Repair wipedToComplete = disconnect(wiped, complete);
         laggingToWiped.and(restart).run();
         // On a busy machine, the admin listener opens long before the member could vote.
         Timeline.await(
@@ -155,14 +170,19 @@ public final class Injector implements Runnable {
     }
 
     /**
-     * Boots the target from another cluster's data directory, and forces the other two members into an election
+     * Boots the target from another cluster's data directory, and forces the other members into an election
      * meanwhile. The returned action restores the target's own directory; if no other fault runs, it first checks that
-     * the target has exited and all clients are served.
+     * the target has exited.
      */
     private Repair bootForeign(final Machine target) {
-        final Repair check = expectExit(target).and(expectService());
-        final Repair partition =
-                network.disconnect(after(target, 1).id(), after(target, 2).id());
+        final Repair check = expectExit(target);
+        final Repair partition = onEach(
+                others(target),
+                machine -> onEach(
+                        others(target).stream()
+                                .filter(other -> !other.equals(machine))
+                                .toList(),
+                        other -> network.drop(machine.id(), other.id())));
         final Repair ownDirectory = target.bootFrom(cluster.foreignDirectory(target));
         Timeline.await(Duration.ofSeconds(10), target::isListening);
         partition.run();
@@ -194,33 +214,64 @@ public final class Injector implements Runnable {
         // Wait until the JVMs' address caches have expired.
         Timeline.sleep(3000);
         log("the leader is killed");
-        return expectService().and(dns).and(leader.supervisor().kill());
+        return dns.and(service.affect(leader).supervisor().kill());
+    }
+
+    private Repair refuseSends(final Machine target, final boolean isRoute) {
+        return onEach(
+                minority(target),
+                gone -> onEach(others(gone), other -> network.refuse(other.id(), gone.id(), isRoute)));
     }
 
     /**
-     * Returns an action that waits until the cluster has acknowledged 15 new requests, and records a violation on
-     * timeout. It does nothing if the round has other faults.
+     * A single member gets a new address while it runs. Several restart in turn, as pods do, each with the address of the
+     * next, whose name still points there.
      */
-    private Repair expectAcknowledgements() {
+    private Repair changeAddresses(final List<Machine> machines) {
+        final List<Repair> restarts = machines.stream()
+                .map(machine -> machines.size() > 1 ? machine.supervisor().kill() : Repair.NONE)
+                .toList();
+        for (int i = 0; i < machines.size(); i++) {
+            final Machine machine = machines.get(i);
+            machine.supervisor().allow(ExitCause.DNS);
+            network.changeAddress(
+                    machine.id(),
+                    i + 1 < machines.size()
+                            ? network.address(machines.get(i + 1).id())
+                            : network.freeAddress());
+            restarts.get(i).run();
+            Timeline.await(
+                    Duration.ofSeconds(30),
+                    () -> machine.isReady() || machine.readiness().contains("a leader"));
+        }
+        return Repair.NONE;
+    }
+
+    /** The round lasts until the log is repaired, or a later one could destroy the last good copy. */
+    private Repair flipBit(final Machine target) {
+        final boolean isLog = choose("in the log", List.of(true, false));
+        if (!isLog) {
+            workload.snapshot(15_000);
+        }
+        // A follower that needs the damaged part of the leader's log also exits.
+        cluster.machines().forEach(machine -> machine.supervisor().allow(ExitCause.DAMAGE));
+        final BooleanSupplier isRepaired = target.flipBit(isLog, random.split(), this::log);
+        if (choose("restart", List.of(true, false))) {
+            target.supervisor().kill().run();
+        }
+        workload.backups().takeAndRestore(false);
         return () -> {
-            final long sinceNs = timeline.nowNs();
-            expect(
-                    () -> workload.history().acknowledgedSince(sinceNs).size() >= 15,
-                    () -> "the majority does not serve");
+            if (isLog && !Timeline.await(Workload.DEADLINE, isRepaired)) {
+                timeline.violation("member " + target.id() + " does not repair its log");
+            }
         };
     }
 
-    /**
-     * Returns an action that waits until every client has had a new request acknowledged, and records a violation on
-     * timeout. It does nothing if the round has other faults.
-     */
-    private Repair expectService() {
-        return () -> {
-            final long sinceNs = timeline.nowNs();
-            expect(
-                    () -> workload.unserved(sinceNs, 1).isEmpty(),
-                    () -> "the majority does not serve " + workload.unserved(sinceNs, 1));
-        };
+    private Repair backUp() {
+        if (!workload.backups().takeAndRestore(choose("over TLS", List.of(true, false))) && isAlone) {
+            timeline.violation("the backup of a sound cluster failed");
+        }
+        return Repair.NONE;
     }
 
     private Repair expectExit(final Machine machine) {
@@ -236,11 +287,24 @@ public final class Injector implements Runnable {
     }
 
     private List<Machine> oneOrAll(final Machine target) {
-        return choose("all members", List.of(true, false)) ? cluster.machines() : List.of(target);
+        return service.affect(choose("all members", List.of(true, false)) ? cluster.machines() : List.of(target));
+    }
+
+    /** Returns as many members as may fail, beginning with {@code first}. */
+    private List<Machine> minority(final Machine first) {
+        return service.affect(IntStream.range(0, cluster.minority())
+                .mapToObj(steps -> after(first, steps))
+                .toList());
+    }
+
+    private Repair disconnect(final Machine machine, final List<Machine> peers) {
+        return onEach(peers, peer -> network.disconnect(machine.id(), peer.id()));
     }
 
     private List<Machine> others(final Machine machine) {
-        return List.of(after(machine, 1), after(machine, 2));
+        return IntStream.range(1, cluster.machines().size())
+                .mapToObj(steps -> after(machine, steps))
+                .toList();
     }
 
     private Machine after(final Machine machine, final int steps) {

@@ -41,7 +41,13 @@ public final class Schedule {
         final long durationMs = switch (kind) {
             case KILL, POWER_CUT, POWER_CUT_OF_ALL, POWER_CUT_IN_SNAPSHOT, POWER_CUT_IN_ELECTION ->
                 random.nextLong(200, 6000);
-            case DEPOSED_LEADER -> random.nextLong(5000, 8000);
+            case DEPOSED_LEADER,
+                    REFUSED_SENDS,
+                    UNANSWERED_ARP,
+                    SMALL_MTU,
+                    LOST_LARGE_PACKETS,
+                    FLIPPED_BIT,
+                    GREEDY_CLIENT -> random.nextLong(5000, 8000);
             case WIPED_VOTER, FOREIGN, SLOW_DISK, FULL_DISK, DNS -> random.nextLong(12_000, 25_000);
             // Covers durations below and above the election timeout (1 s) and the liveness timeout (10 s).
             default -> random.nextLong(500, 15_000);

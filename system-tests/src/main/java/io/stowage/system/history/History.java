@@ -44,6 +44,15 @@ public final class History {
                 .orElseThrow();
     }
 
+    /** Returns when each write that started after {@code timeNs} was acknowledged, in ascending order. */
+    public long[] writeTimesSince(final long timeNs) {
+        return acknowledgedSince(timeNs).stream()
+                .filter(each -> each.action() instanceof Operation.Write)
+                .mapToLong(Operation::endNs)
+                .sorted()
+                .toArray();
+    }
+
     /** Returns the acknowledged operations that started after {@code timeNs}, newest first. */
     public synchronized List<Operation> acknowledgedSince(final long timeNs) {
         return operations.reversed().stream()

@@ -13,6 +13,9 @@ import java.util.Map;
  */
 public record Operation(
         String client, int member, long startNs, long endNs, Outcome outcome, long position, Action action) {
+    /** The member of a backup, which may have come from a follower. */
+    public static final int NO_MEMBER = -1;
+
     /** What the client knows about whether its request took effect. */
     public enum Outcome {
         /** The state machine executed the request. */

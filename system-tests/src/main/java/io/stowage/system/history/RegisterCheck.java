@@ -71,6 +71,7 @@ public final class RegisterCheck {
         return history.stream()
                 .filter(each -> each.isAcknowledged()
                         && each.startNs() > abandoned.endNs()
+                        && each.member() != Operation.NO_MEMBER
                         && each.member() != abandoned.member())
                 .min(Comparator.comparingLong(Operation::endNs))
                 .orElse(null);

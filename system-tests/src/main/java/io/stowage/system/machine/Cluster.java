@@ -17,7 +17,12 @@ public final class Cluster {
     private final Path files = SCRATCH.resolve("files");
     private final Path previous = SCRATCH.resolve("previous");
 
-    public Cluster(final Path launcher, final List<String> settings, final Path output, final Timeline timeline)
+    public Cluster(
+            final int size,
+            final Path launcher,
+            final List<String> settings,
+            final Path output,
+            final Timeline timeline)
             throws Exception {
         this.launcher = launcher;
         this.settings = settings;
@@ -28,9 +33,9 @@ public final class Cluster {
                 mount -t tmpfs --make-shared scratch $1
                 case $resolver in $1/*) install -D /dev/null "$resolver" ;; esac
                 """, SCRATCH);
-        network = new Network(SCRATCH);
-        nameServer = new NameServer(SCRATCH);
-        for (final int id : Network.MEMBERS) {
+        network = new Network(SCRATCH, size);
+        nameServer = new NameServer(SCRATCH, network);
+        for (final int id : network.members()) {
             machines.add(new Machine(id, SCRATCH.resolve("machine-" + id), network, launcher, output, timeline));
         }
     }
@@ -45,6 +50,16 @@ public final class Cluster {
 
     public List<Machine> machines() {
         return machines;
+    }
+
+    /** Returns how many members may fail. */
+    public int minority() {
+        return machines.size() / 2;
+    }
+
+    /** Runs a command of the build under test, and returns its output. Throws if it fails. */
+    public String stowage(final String arguments) {
+        return Shell.run("cd $1; \"$2\" $3", SCRATCH, launcher, arguments);
     }
 
     /** Returns the directory with the secret and certificates of a client role. */
@@ -63,7 +78,7 @@ public final class Cluster {
     }
 
     public void startNew() {
-        Shell.run("rm -rf $2; \"$1\" init --dir $2 --tls --members $3", launcher, files, Network.memberList());
+        Shell.run("rm -rf $2; \"$1\" init --dir $2 --tls --members $3", launcher, files, network.memberList());
         for (final Machine machine : machines) {
             Shell.append(initialFiles(machine).resolve("stowage.conf"), String.join("\n", settings) + "\n");
         }
@@ -82,7 +97,7 @@ public final class Cluster {
                 previous,
                 files,
                 restored,
-                Network.memberList());
+                network.memberList());
         // A restore gives the members new secrets, which their replacements need.
         for (final Machine machine : machines) {
             Shell.run("cp $1/member-$2/secrets $3", restored, machine.id(), initialFiles(machine));

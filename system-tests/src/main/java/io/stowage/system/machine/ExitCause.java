@@ -10,6 +10,7 @@ public enum ExitCause {
     READ_ONLY_DISK("read-only"),
     SHARED_MEMORY("shared memory|/dev/shm"),
     FOREIGN_DIRECTORY("a majority of the members belongs to .* is the wrong data directory"),
+    DAMAGE("damaged|fetches the state"),
     DNS("resolve|DNS");
 
     private static final Pattern ERROR_LINE = Pattern.compile("stowage: \\S.*");

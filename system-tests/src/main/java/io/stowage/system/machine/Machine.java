@@ -9,19 +9,23 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** The machine of one member: its network namespace, disk, shared memory and boot id. Thread-safe. */
 public final class Machine {
     private static final String BOOT = """
             mount --bind "$1/shm" /dev/shm
             mount --bind "$1/boot_id" /proc/sys/kernel/random/boot_id
-            exec "$2" serve --dir "$3" -D admin.endpoint=$4
+            exec "$2" serve --dir "$3" -D admin.endpoint=0.0.0.0
             """;
     private static final int PROBE_TIMEOUT_MS = 3000;
 
     private final int id;
     private final Path directory;
+    private final Network network;
     private final Disk disk;
     private final FlushDelay flushDelay;
     private final Supervisor supervisor;
@@ -36,6 +40,7 @@ public final class Machine {
             final Timeline timeline)
             throws Exception {
         this.id = id;
+        this.network = network;
         this.directory = Files.createDirectory(directory);
         disk = new Disk(directory);
         flushDelay = new FlushDelay(directory);
@@ -44,7 +49,7 @@ public final class Machine {
         // Unmounts propagate into the member's namespace, so it does not keep another member's file system alive.
         final ProcessBuilder command = new ProcessBuilder(
                 "nsenter", "--net=" + network.namespace(id), "unshare", "--mount", "--propagation=slave");
-        command.command().addAll(Shell.command(BOOT, directory, launcher, disk.dataDirectory(), Network.address(id)));
+        command.command().addAll(Shell.command(BOOT, directory, launcher, disk.dataDirectory()));
         command.directory(output.toFile()).environment().putAll(flushDelay.environment());
         command.environment()
                 .merge(
@@ -65,7 +70,7 @@ public final class Machine {
     /** Returns the status code and body of {@code /readyz}, or "unreachable" with the error. */
     public String readiness() {
         try {
-            final URI uri = URI.create("http://" + Network.address(id) + ":" + Network.BASE_PORT + "/readyz");
+            final URI uri = URI.create("http://" + network.address(id) + ":" + Network.BASE_PORT + "/readyz");
             final HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
             connection.setConnectTimeout(PROBE_TIMEOUT_MS);
             connection.setReadTimeout(PROBE_TIMEOUT_MS);
@@ -133,6 +138,20 @@ public final class Machine {
         supervisor.allow(ExitCause.READ_ONLY_DISK);
         disk.makeReadOnly();
         return () -> cutPower().run();
+    }
+
+    /** Flips a bit of the stored log or of a snapshot. Returns whether the damaged bytes have been replaced since. */
+    public synchronized BooleanSupplier flipBit(
+            final boolean isLog, final SplittableRandom random, final Consumer<String> log) {
+
+        lostWrites = true;
+        final FlippedBit bit = FlippedBit.in(disk.dataDirectory().resolve("archive"), isLog, random);
+        log.accept(String.valueOf(bit));
+        return () -> {
+            synchronized (this) {
+                return bit == null || bit.isGone();
+            }
+        };
     }
 
     public synchronized void deleteSharedMemory() {

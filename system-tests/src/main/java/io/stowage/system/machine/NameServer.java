@@ -33,18 +33,20 @@ public final class NameServer {
     private static final short CLASS_IN = 1;
     private static final short POINTER_TO_QUESTION = (short) (0xC000 | HEADER_BYTES);
 
+    private final Network network;
     private final List<Outage> outages = new CopyOnWriteArrayList<>();
 
     /** Starts the name server, and makes it the resolver of this mount namespace. */
-    NameServer(final Path directory) throws IOException {
+    NameServer(final Path directory, final Network network) throws IOException {
+        this.network = network;
         Shell.run("""
                 cd "$1"
                 echo "nameserver $2" >resolv.conf
                 echo "127.0.0.1 localhost $(uname -n)" >hosts
                 echo "hosts: files dns" >nsswitch.conf
                 for file in resolv.conf hosts nsswitch.conf; do mount --bind $file /etc/$file; done
-                """, directory, Network.address(Network.CLIENTS));
-        final DatagramSocket socket = new DatagramSocket(53, InetAddress.ofLiteral(Network.address(Network.CLIENTS)));
+                """, directory, network.address(Network.CLIENTS));
+        final DatagramSocket socket = new DatagramSocket(53, InetAddress.ofLiteral(network.address(Network.CLIENTS)));
         Thread.ofPlatform().daemon().name("name-server").start(() -> serve(socket));
     }
 
@@ -72,7 +74,7 @@ public final class NameServer {
     private int answer(final ByteBuffer message) {
         final String name = readName(message.position(HEADER_BYTES));
         final int member =
-                Network.MEMBERS.stream().map(Network::hostName).toList().indexOf(name);
+                network.members().stream().map(Network::hostName).toList().indexOf(name);
         final short type = message.getShort();
         message.putShort(CLASS_IN);
         int error = 0;
@@ -83,7 +85,7 @@ public final class NameServer {
             error = NXDOMAIN;
         } else if (type == TYPE_A) {
             final byte[] address =
-                    InetAddress.ofLiteral(Network.address(member)).getAddress();
+                    InetAddress.ofLiteral(network.address(member)).getAddress();
             message.putShort(POINTER_TO_QUESTION).putShort(TYPE_A).putShort(CLASS_IN);
             message.putInt(0).putShort((short) address.length).put(address);
             answers = 1;

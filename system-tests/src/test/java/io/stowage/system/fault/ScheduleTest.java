@@ -45,9 +45,13 @@ class ScheduleTest {
 
     @Test
     void shouldBeginTheShortRunOfCiWithTheRarestSituations() {
-        assertThat(rounds(2180, EnumSet.complementOf(EnumSet.of(FaultKind.FOREIGN)), 3).stream()
+        assertThat(rounds(2231643, EnumSet.complementOf(EnumSet.of(FaultKind.FOREIGN)), 4).stream()
                         .map(round -> round.getFirst().kind()))
-                .containsExactly(FaultKind.DEPOSED_LEADER, FaultKind.WIPED_VOTER, FaultKind.POWER_CUT_IN_SNAPSHOT);
+                .containsExactly(
+                        FaultKind.REFUSED_SENDS,
+                        FaultKind.WIPED_VOTER,
+                        FaultKind.DEPOSED_LEADER,
+                        FaultKind.POWER_CUT_IN_SNAPSHOT);
     }
 
     private static List<List<Fault>> rounds(final long seed, final Set<FaultKind> kinds, final int count) {
