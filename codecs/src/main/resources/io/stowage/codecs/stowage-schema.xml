@@ -240,6 +240,7 @@
       <validValue name="REFRESH_UNPROTECTED" sinceVersion="6" description="Within the last minute, stale segments were overwritten in place while the others had no redundancy; found: how many extents, expected: a chunk">42</validValue>
       <validValue name="DISKS_UNLISTED" sinceVersion="6" description="Live chunks have not answered the listing of an extent manager since its start; found: how many, expected: one of them">43</validValue>
       <validValue name="TABLE_SUSPECT" sinceVersion="6" description="The disks contradict an extent manager's table; found: for how many extents, expected: a chunk">44</validValue>
+      <validValue name="STORAGE_DAMAGED" sinceVersion="6" description="A member has found damage in its log, snapshots or their indexes. Subject: the member id">80</validValue>
     </enum>
     <enum name="ApplicationCall" encodingType="uint8" sinceVersion="5" description="A call from an extent manager to its table, its storage daemons or a listener">
       <validValue name="NONE" description="No call">0</validValue>

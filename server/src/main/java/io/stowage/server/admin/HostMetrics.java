@@ -55,6 +55,7 @@ final class HostMetrics {
             final Instant caExpiry = tls == null ? null : tls.caExpiry();
             page.add(Metrics.TLS_CA_EXPIRY, caExpiry == null ? 0 : (double) caExpiry.getEpochSecond());
             page.add(Metrics.RELOAD_FAILED, status.hasReloadFailed() ? 1 : 0);
+            page.add(Metrics.STORAGE_DAMAGED, status.storage.isDamaged() ? 1 : 0);
             addEncryption(page);
             if (counters != null) {
                 addCounters(page, counters);

@@ -2,6 +2,7 @@ package io.stowage.server.admin;
 
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.events.EventHistory;
+import io.stowage.server.snapshot.StorageStatus;
 import io.stowage.server.tls.TlsListener;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * thread may read it.
  */
 public final class HostStatus {
+    public final StorageStatus storage = new StorageStatus();
     private final StateQueries queries = new StateQueries();
     private final LatencyHistogram batchTimes = new LatencyHistogram();
     private volatile Supplier<String> notReadyReason = () -> "the start";

@@ -57,6 +57,8 @@ public final class Metrics {
             "stowage_tls_ca_expiry_timestamp_seconds",
             "earliest expiry of the CAs in `tls.client-ca` and of this server's own CA in `ca.crt`, in seconds since 1970; 0 without any");
 
+    static final Metric STORAGE_DAMAGED =
+            host(Metric.Type.GAUGE, "stowage_storage_damaged", "1 while a member has damaged stored data; otherwise 0");
     static final Metric RELOAD_FAILED = host(
             Metric.Type.GAUGE,
             "stowage_reload_failed",

@@ -25,6 +25,10 @@ public enum HealthCode {
             "Flushes on a member's disk have taken 250 ms or more, or have failed, for about 6 s. Commands wait for that disk while the member leads or is needed for a majority.",
             "check that disk for errors, throttling and other load; 'stowage cluster status' shows the flush latency of each member",
             Level.WARN),
+    MEMBER_STORAGE_DAMAGED(
+            "A member has found a checksum error in its log, its snapshots or their indexes. Its state in memory is not affected.",
+            "check its disk; it repairs itself, by a restart if necessary, once a majority can serve without it",
+            Level.WARN),
     MEMBER_LAGGING(
             "A running member has not applied log entries that another member applied 30 s ago. A failover may have to wait until it has caught up.",
             "wait if it has just started; otherwise check its log, disk and network. 'stowage cluster status' shows the lag",

@@ -1,5 +1,6 @@
 package io.stowage.server.health;
 
+import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.MemberStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -15,6 +16,11 @@ final class MemberFindings {
 
     static void add(final List<Finding> findings, final Observation seen) {
         addFullDisks(findings, seen);
+        final List<Concern> damaged = seen.faults().stream()
+                .filter(fault -> fault.kind() == TroubleKind.STORAGE_DAMAGED)
+                .map(fault -> new Concern("member", fault.subject(), "", ""))
+                .toList();
+        addIfAny(findings, HealthCode.MEMBER_STORAGE_DAMAGED, " with damaged stored data", damaged);
         addIfAny(
                 findings,
                 HealthCode.MEMBER_DISK_SLOW,

@@ -29,13 +29,10 @@ import io.stowage.tools.settings.MachineSecrets;
 import io.stowage.tools.settings.MemberFiles;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -511,19 +508,14 @@ final class Adoption {
     }
 
     private static void copy(final Path tree, final Path target) throws IOException {
-        Files.walkFileTree(tree, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(final Path directory, final BasicFileAttributes attributes)
-                    throws IOException {
-                OwnerOnly.createDirectory(target.resolve(tree.relativize(directory)));
-                return FileVisitResult.CONTINUE;
+        try (Stream<Path> paths = Files.walk(tree)) {
+            for (final Path path : paths.toList()) {
+                if (Files.isDirectory(path)) {
+                    OwnerOnly.createDirectory(target.resolve(tree.relativize(path)));
+                } else {
+                    Files.copy(path, target.resolve(tree.relativize(path)));
+                }
             }
-
-            @Override
-            public FileVisitResult visitFile(final Path file, final BasicFileAttributes attributes) throws IOException {
-                Files.copy(file, target.resolve(tree.relativize(file)));
-                return FileVisitResult.CONTINUE;
-            }
-        });
+        }
     }
 }

@@ -83,7 +83,8 @@ public final class JoinGate implements AutoCloseable {
             final ClusterIdentity identity = log.condition() == Condition.EMPTY
                     ? new ClusterIdentity(ctx.clusterId(), 0, 0)
                     : ClusterIdentity.read(files, ctx.clusterId());
-            own = new OwnState(ctx.memberId(), identity, log, files.votedTerm().orElse(LogState.NO_TERM));
+            own = new OwnState(
+                    ctx.memberId(), identity, log, files.votedTerm().orElse(LogState.NO_TERM), member.storage());
         } catch (final IOException e) {
             throw failure(e);
         }

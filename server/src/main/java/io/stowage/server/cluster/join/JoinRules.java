@@ -3,6 +3,7 @@ package io.stowage.server.cluster.join;
 import io.stowage.server.cluster.join.PeerState.Activity;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.snapshot.StorageStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,6 +147,20 @@ record JoinRules(
                         < majority();
     }
 
+    /**
+     * Returns whether this member should restart to replace its damaged archive: a majority without it has a leader and
+     * can supply the state. Members of that majority with superseded damage take turns, by ID.
+     */
+    boolean mayLeaveForRepair() {
+        final List<PeerState> suppliers = cluster()
+                .filter(peer -> peer.hasLeader() && peer.condition() == Condition.INTACT)
+                .filter(peer -> peer.readableFrom() != StorageStatus.NEEDS_SNAPSHOT)
+                .toList();
+        final boolean isNext = !suppliers.contains(own)
+                || suppliers.stream().noneMatch(peer -> peer.readableFrom() != 0 && peer.member() < own.member());
+        return own.readableFrom() != 0 && isNext && suppliers.size() - (suppliers.contains(own) ? 1 : 0) >= majority();
+    }
+
     /** Returns the cluster identity that a majority of the members shares, if it differs from this member's. */
     Optional<ClusterIdentity> foreignMajority() {
         final List<PeerState> foreign =
@@ -184,7 +199,7 @@ record JoinRules(
     }
 
     /** Returns this member and the replying members of the same cluster. */
-    private Stream<PeerState> cluster() {
+    Stream<PeerState> cluster() {
         return Stream.concat(Stream.of(own), peers.stream().filter(own::isOfSameCluster));
     }
 

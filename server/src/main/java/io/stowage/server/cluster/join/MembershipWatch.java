@@ -9,6 +9,7 @@ import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.encryption.EncryptionWatch;
 import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.snapshot.StorageStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -26,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Polls the other members for their state, and stops this member if it belongs to another cluster, another process runs
- * with its ID, its address has changed, or it cannot catch up with the log. A leader or an active follower is never
- * stopped.
+ * with its ID, its address has changed, or it cannot catch up with the log. A leader or an active follower is stopped
+ * only for repair.
  */
 final class MembershipWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MembershipWatch.class);
@@ -47,6 +48,7 @@ final class MembershipWatch implements AutoCloseable {
     private final ArchiveProbe archives;
     private final EncryptionWatch encryption;
     private final PeriodicTask task = new PeriodicTask("stowage-membership", INTERVAL_MS, this::check, this::onError);
+    private final DamageRepair repair = new DamageRepair();
     private final Set<Integer> reportedForeign = new HashSet<>();
     private volatile boolean hasAllVoters;
     private volatile long hadLeaderAtNs = System.nanoTime();
@@ -130,6 +132,12 @@ final class MembershipWatch implements AutoCloseable {
                             rules::needsLaterVoter,
                             System.nanoTime());
             reportForeignMembers(rules);
+            if (repair.review(rules, member.storage(), System.nanoTime())) {
+                files.markIncomplete("its stored data is damaged");
+                throw new ServerException(
+                        "its stored data is damaged; start it again, and it fetches the state from the leader");
+            }
+            rules.cluster().forEach(peer -> member.storage().onBackup(peer.lastBackupMs()));
             if (rules.own().hasLeader()) {
                 hadLeaderAtNs = System.nanoTime();
                 hadNoDuplicateAtNs = hadLeaderAtNs;
@@ -242,10 +250,14 @@ final class MembershipWatch implements AutoCloseable {
      * deleted them, logs a warning once.
      */
     private void requireCatchUpPossible(final JoinRules rules) throws IOException {
-        final Map<Integer, RecordedLog> logs = archives.logs();
+        final Map<Integer, Long> starts = new HashMap<>();
+        archives.logs().forEach((id, log) -> starts.put(id, log.start()));
+        rules.peers().stream()
+                .filter(peer -> peer.readableFrom() != StorageStatus.NEEDS_SNAPSHOT)
+                .forEach(peer -> starts.computeIfPresent(peer.member(), (_, at) -> Math.max(at, peer.readableFrom())));
         if (!rules.own().isVoting()
                 || System.nanoTime() - checkedLogAtNs < CATCH_UP_NS
-                || logs.values().stream().allMatch(log -> log.start() == 0)) {
+                || starts.values().stream().allMatch(start -> start == 0)) {
             return;
         }
         checkedLogAtNs = System.nanoTime();
@@ -255,15 +267,15 @@ final class MembershipWatch implements AutoCloseable {
         } catch (final AeronException busy) {
             return;
         }
-        final Set<Integer> ahead = logs.entrySet().stream()
-                .filter(log -> log.getValue().start() > end)
+        final Set<Integer> ahead = starts.entrySet().stream()
+                .filter(start -> start.getValue() > end)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         if (end < 0 || ahead.isEmpty()) {
             return;
         }
-        final String cause =
-                "its log ends at position " + end + ", and members " + ahead + " have deleted the entries that follow";
+        final String cause = "its log ends at position " + end + ", and members " + ahead
+                + " have deleted the entries that follow, or cannot read them";
         if (rules.confirmedLeader()
                 .filter(leader -> ahead.containsAll(leader.sources()))
                 .isPresent()) {

@@ -6,10 +6,12 @@ import io.aeron.cluster.service.Cluster;
 import io.stowage.server.cluster.join.PeerState.Activity;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.snapshot.StorageStatus;
 
 /** This member's {@link PeerState}: what recovery found on disk, and what the consensus module has done since. Thread-safe. */
 final class OwnState {
     private final int member;
+    private final StorageStatus storage;
     private volatile ClusterIdentity identity;
     private volatile long tag;
     private volatile LogState log;
@@ -17,7 +19,13 @@ final class OwnState {
     private volatile long term;
     private volatile long votedTerm;
 
-    OwnState(final int member, final ClusterIdentity identity, final LogState log, final long votedTerm) {
+    OwnState(
+            final int member,
+            final ClusterIdentity identity,
+            final LogState log,
+            final long votedTerm,
+            final StorageStatus storage) {
+        this.storage = storage;
         this.member = member;
         this.identity = identity;
         this.tag = identity.tag();
@@ -30,8 +38,10 @@ final class OwnState {
         // The activity is written last and read first, so the term is never older than it.
         final Activity current = activity;
         final LogState found = log;
-        return new PeerState(
-                member, identity, found.condition(), current, term, found.end(), Math.max(term, votedTerm));
+        final long voted = Math.max(term, votedTerm);
+        final long readable = storage.readableFrom.get();
+        final long backup = storage.lastBackupMs.get();
+        return new PeerState(member, identity, found.condition(), current, term, found.end(), voted, readable, backup);
     }
 
     long tag() {

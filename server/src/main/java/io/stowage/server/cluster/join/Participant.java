@@ -2,6 +2,7 @@ package io.stowage.server.cluster.join;
 
 import io.aeron.archive.client.AeronArchive;
 import io.stowage.server.lifecycle.ResourceStack;
+import io.stowage.server.snapshot.StorageStatus;
 
 /** The part of a member that votes and records the log, as {@link JoinGate} and {@link MembershipWatch} see it. */
 public interface Participant {
@@ -10,6 +11,8 @@ public interface Participant {
 
     /** Stops the member. */
     void fail(Throwable cause);
+
+    StorageStatus storage();
 
     int featureLevel();
 

@@ -55,6 +55,8 @@ record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hos
                 out.writeUTF(host.getValue());
             }
             out.writeUTF(duplicateAddress);
+            out.writeLong(state.readableFrom());
+            out.writeLong(state.lastBackupMs());
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -70,20 +72,26 @@ record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hos
             }
             final boolean isReply = in.readBoolean();
             final long token = in.readLong();
-            final PeerState state = new PeerState(
-                    in.readInt(),
-                    new ClusterIdentity(new UUID(in.readLong(), in.readLong()), in.readInt(), in.readInt()),
-                    Condition.values()[in.readByte()],
-                    PeerState.Activity.values()[in.readByte()],
-                    in.readLong(),
-                    in.readLong(),
-                    in.readLong());
+            final int member = in.readInt();
+            final ClusterIdentity identity =
+                    new ClusterIdentity(new UUID(in.readLong(), in.readLong()), in.readInt(), in.readInt());
+            final Condition condition = Condition.values()[in.readByte()];
+            final PeerState.Activity activity = PeerState.Activity.values()[in.readByte()];
+            final long term = in.readLong();
+            final long end = in.readLong();
+            final long votedTerm = in.readLong();
             final long generation = in.readLong();
             final Map<Integer, String> hosts = new TreeMap<>();
             for (int left = in.readUnsignedByte(); left > 0; left--) {
                 hosts.put(in.readInt(), in.readUTF());
             }
-            return new PeerMessage(isReply, token, state, new ListedHosts(generation, hosts), in.readUTF());
+            final String duplicate = in.readUTF();
+            final boolean isFromRelease05 = in.available() == 0;
+            final long readableFrom = isFromRelease05 ? 0 : in.readLong();
+            final long backupMs = isFromRelease05 ? 0 : in.readLong();
+            final PeerState state =
+                    new PeerState(member, identity, condition, activity, term, end, votedTerm, readableFrom, backupMs);
+            return new PeerMessage(isReply, token, state, new ListedHosts(generation, hosts), duplicate);
         } catch (final IOException | IndexOutOfBoundsException malformed) {
             return null;
         }

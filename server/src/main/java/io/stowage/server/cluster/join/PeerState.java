@@ -9,6 +9,8 @@ import io.stowage.server.cluster.log.LogState.Condition;
  * @param term the last leadership term in its log.
  * @param logEnd where its log ended when it was recovered or copied at startup; it does not advance.
  * @param votedTerm the highest term in which it may have voted.
+ * @param readableFrom 0 unless its archive is damaged; see {@link io.stowage.server.snapshot.StorageStatus}.
+ * @param lastBackupMs the time of the last verified backup that it knows of, or 0.
  */
 record PeerState(
         int member,
@@ -17,7 +19,9 @@ record PeerState(
         Activity activity,
         long term,
         long logEnd,
-        long votedTerm) {
+        long votedTerm,
+        long readableFrom,
+        long lastBackupMs) {
     /** A member's current role in consensus. Members exchange the ordinals, so the order is fixed. */
     enum Activity {
         /** The member may not vote yet. */

@@ -202,10 +202,7 @@ final class PendingJoin {
             if (!copy(staged, leader, task)) {
                 return false;
             }
-            final LogState copied = staged.recover();
-            if (copied.condition() != Condition.INTACT) {
-                throw new ServerException(copied.cause());
-            }
+            final LogState copied = staged.verify();
             HostDirectory.writeMemberNumber(ctx.directory(), ctx.memberId());
             staged.install(leader.identity(), watch.rules().highestTerm(leader.identity()), names.list());
             own.identity(leader.identity());

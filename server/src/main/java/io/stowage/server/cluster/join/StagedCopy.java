@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.join;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.server.ServerException;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.cluster.log.LogCopySource;
@@ -55,6 +56,7 @@ public final class StagedCopy {
             final MemberNameResolver names,
             final MemberEncryption encryption)
             throws IOException {
+        verify();
         final PeerState own = new PeerState(
                 member,
                 new ClusterIdentity(new UUID(0, 0), 0, 0),
@@ -62,7 +64,9 @@ public final class StagedCopy {
                 PeerState.Activity.WAITING,
                 LogState.NO_TERM,
                 0,
-                LogState.NO_TERM);
+                LogState.NO_TERM,
+                0,
+                0);
         try (PeerProbe probe = new PeerProbe(members, member, names, encryption, TimeUnit.MINUTES.toNanos(1))) {
             for (int round = 0; round < QUERY_ROUNDS && probe.current().size() < members.size() - 1; round++) {
                 probe.queryAll(own);
@@ -100,9 +104,13 @@ public final class StagedCopy {
         discard();
     }
 
-    /** Runs log recovery on the finished copy, and returns its condition. */
-    LogState recover() {
-        return LogRecovery.run(staged.directory(), null);
+    /** Runs log recovery on the finished copy, and throws unless it is intact. */
+    LogState verify() {
+        final LogState copied = LogRecovery.run(staged.directory(), null);
+        if (copied.condition() != LogState.Condition.INTACT) {
+            throw new ServerException("the copy cannot be used, because " + copied.cause());
+        }
+        return copied;
     }
 
     void discard() {

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.log;
 
+import io.aeron.archive.ArchiveMarkFile;
 import io.aeron.archive.codecs.CatalogHeaderDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorEncoder;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
+import org.agrona.SemanticVersion;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * any page that was not flushed may be missing.
  */
 final class ArchiveCatalog {
-    private static final String FILE = "archive.catalog";
+    static final String FILE = "archive.catalog";
     private static final int HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
 
     private final Path file;
@@ -62,11 +64,42 @@ final class ArchiveCatalog {
                                 found.startPosition(),
                                 found.stopPosition(),
                                 found.termBufferLength(),
-                                found.segmentFileLength()));
+                                found.segmentFileLength(),
+                                found.initialTermId(),
+                                found.streamId()));
                 offsets.put(found.recordingId(), offset);
             }
             offset += BitUtil.align(HEADER + header.length(), alignment);
         }
+    }
+
+    /** Returns the offset of a catalog's first damaged entry, 0 for its header, or {@link IndexChecksums#INTACT}. */
+    static int firstDamage(final UnsafeBuffer bytes) {
+        int offset = CatalogHeaderDecoder.BLOCK_LENGTH;
+        if (bytes.capacity() < offset || bytes.getLong(0) == 0) {
+            return IndexChecksums.INTACT;
+        }
+        long lastId = -1;
+        for (int length; offset + HEADER < bytes.capacity() && (length = bytes.getInt(offset)) != 0; ) {
+            final int stored = bytes.getInt(offset + RecordingDescriptorHeaderDecoder.checksumEncodingOffset());
+            if (length < 0
+                    || length > bytes.capacity() - offset - HEADER
+                    || checksum(bytes, offset + HEADER, length) != stored) {
+                return offset;
+            }
+            lastId = bytes.getLong(offset + HEADER + RecordingDescriptorDecoder.recordingIdEncodingOffset());
+            offset += BitUtil.align(HEADER + length, BitUtil.CACHE_LINE_LENGTH);
+        }
+        final boolean isValid = SemanticVersion.major(bytes.getInt(0)) == ArchiveMarkFile.MAJOR_VERSION
+                && bytes.getInt(CatalogHeaderDecoder.alignmentEncodingOffset()) == BitUtil.CACHE_LINE_LENGTH
+                && bytes.getLong(CatalogHeaderDecoder.nextRecordingIdEncodingOffset()) > lastId;
+        return isValid ? IndexChecksums.INTACT : 0;
+    }
+
+    static int checksum(final UnsafeBuffer bytes, final int offset, final int length) {
+        final CRC32C crc = new CRC32C();
+        crc.update(bytes.byteArray(), offset, length);
+        return (int) crc.getValue();
     }
 
     @Nullable
@@ -111,9 +144,8 @@ final class ArchiveCatalog {
                 .wrap(buffer, offset + HEADER)
                 .stopPosition(position)
                 .stopTimestamp(System.currentTimeMillis());
-        final CRC32C checksum = new CRC32C();
-        checksum.update(buffer.byteArray(), offset + HEADER, length);
-        new RecordingDescriptorHeaderEncoder().wrap(buffer, offset).checksum((int) checksum.getValue());
+
+        new RecordingDescriptorHeaderEncoder().wrap(buffer, offset).checksum(checksum(buffer, offset + HEADER, length));
         try (RandomAccessFile catalog = new RandomAccessFile(file.toFile(), "rwd")) {
             catalog.seek(offset);
             catalog.write(buffer.byteArray(), offset, HEADER + length);

@@ -32,7 +32,19 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
     private long snapshotsSeen;
     private long lastSnapshotPosition;
 
-    private ClusterSnapshotSchedule(
+    /**
+     * Starts the schedule, which must be closed before the member.
+     *
+     * @param intervalBytes the log growth between snapshots.
+     * @param isWantedEarly tests whether to take a snapshot before the interval has passed, given the log growth since
+     *     the last one.
+     * @param position supplies the log position that this member has applied.
+     * @param loaded supplies the log position of the snapshot that this member started from.
+     * @param snapshots supplies the number of snapshots that this member has taken.
+     * @param takeSnapshot requests a snapshot; false if this member is not the leader or one is in progress.
+     * @param errorHandler receives errors, after which the schedule continues.
+     */
+    public ClusterSnapshotSchedule(
             final long intervalBytes,
             final DiskSpace disk,
             final LongPredicate isWantedEarly,
@@ -49,34 +61,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         this.snapshots = snapshots;
         this.takeSnapshot = takeSnapshot;
         this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, errorHandler);
-    }
-
-    /**
-     * Starts the schedule.
-     *
-     * @param intervalBytes the log growth between snapshots.
-     * @param isWantedEarly tests whether to take a snapshot before the interval has passed, given the log growth since
-     *     the last one.
-     * @param position supplies the log position that this member has applied.
-     * @param loaded supplies the log position of the snapshot that this member started from.
-     * @param snapshots supplies the number of snapshots that this member has taken.
-     * @param takeSnapshot requests a snapshot; false if this member is not the leader or one is in progress.
-     * @param errorHandler receives errors, after which the schedule continues.
-     * @return the schedule, to be closed before the member.
-     */
-    public static ClusterSnapshotSchedule start(
-            final long intervalBytes,
-            final DiskSpace disk,
-            final LongPredicate isWantedEarly,
-            final LongSupplier position,
-            final LongSupplier loaded,
-            final LongSupplier snapshots,
-            final BooleanSupplier takeSnapshot,
-            final ErrorHandler errorHandler) {
-        final ClusterSnapshotSchedule schedule = new ClusterSnapshotSchedule(
-                intervalBytes, disk, isWantedEarly, position, loaded, snapshots, takeSnapshot, errorHandler);
-        schedule.task.start();
-        return schedule;
+        task.start();
     }
 
     /**

@@ -313,7 +313,7 @@ public final class LogCopy implements AutoCloseable {
                 // loss.
                 .fileSyncLevel(1)
                 .catalogFileSyncLevel(1)
-                .recordChecksum(Recording.CHECKSUM)
+                .recordChecksum(FrameChecksums::onRecord)
                 .errorHandler(silent);
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   log-sync         "batch", or "process" and the kernel's boot ID: how the last run wrote the log
  *   log-incomplete   the log may lack acknowledged entries, until the member has caught up
+ *   log-damaged      the scrub found damage, so a gap before the newest snapshot is not the end of the log
  *   log-unusable     why the member must fetch the state from a leader
  *   node-state.dat   Aeron's: the last term in which the member voted
  * </pre>
@@ -29,10 +30,21 @@ public record LogFiles(Path directory) {
     static final String FLUSHED = "batch";
     static final String SYNC = "log-sync";
     static final String INCOMPLETE = "log-incomplete";
+    static final String DAMAGED = "log-damaged";
     static final String UNUSABLE = "log-unusable";
 
     public Path cluster() {
         return directory.resolve(LogCopy.CLUSTER);
+    }
+
+    Path recordingLog() {
+        return cluster().resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
+    }
+
+    @Nullable
+    String indexDamage(final boolean isStopped) throws IOException {
+        final String found = IndexChecksums.damage(recordingLog(), isStopped);
+        return found != null ? found : IndexChecksums.damage(archive().resolve(ArchiveCatalog.FILE), isStopped);
     }
 
     public Path archive() {
@@ -50,6 +62,11 @@ public record LogFiles(Path directory) {
             DurableFiles.forceDirectory(directory);
         }
         write(SYNC, level == SyncLevel.BATCH ? FLUSHED : unflushedInThisBoot());
+    }
+
+    /** Makes the next start fetch the state, but keeps the log as a fallback for when no majority has an intact one. */
+    public void markIncomplete(final String cause) throws IOException {
+        write(INCOMPLETE, cause);
     }
 
     public void markCaughtUp() throws IOException {

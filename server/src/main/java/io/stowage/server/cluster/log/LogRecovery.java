@@ -5,6 +5,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.RecordingLog.Entry;
+import io.aeron.cluster.client.ClusterException;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.log.LogState.Condition;
@@ -62,7 +63,11 @@ public final class LogRecovery {
      */
     public static LogState run(final Path directory, final @Nullable String aeronDirectory) {
         try {
-            return new LogRecovery(new LogFiles(directory), aeronDirectory).recover();
+            final LogFiles files = new LogFiles(directory);
+            final String damage = files.indexDamage(true);
+            return damage == null ? new LogRecovery(files, aeronDirectory).recover() : LogState.unusable(damage);
+        } catch (final ClusterException e) {
+            return LogState.unusable("its recording.log is damaged (" + e.getMessage() + ")");
         } catch (final IOException e) {
             throw new ServerException(
                     "the replicated log in " + directory + " cannot be recovered (" + e.getMessage()
@@ -98,8 +103,9 @@ public final class LogRecovery {
     private LogState recover(final Recording log, final List<Entry> terms, final List<Entry> snapshots)
             throws IOException {
         final NavigableSet<Long> readable = readablePositions(snapshots);
-        final long end =
-                log.validEnd(wasFlushed && !readable.isEmpty() ? Math.max(log.start(), readable.last()) : log.start());
+        final long newest = readable.isEmpty() ? log.start() : Math.max(log.start(), readable.last());
+        final boolean isSuperseded = files.read(LogFiles.DAMAGED) != null && log.validEnd(newest) > newest;
+        final long end = log.validEnd(wasFlushed || isSuperseded ? newest : log.start());
         final long knownEnd = Stream.concat(terms.stream(), snapshots.stream())
                 .mapToLong(entry ->
                         entry.type == RecordingLog.ENTRY_TYPE_TERM ? entry.termBaseLogPosition : entry.logPosition)
@@ -112,16 +118,17 @@ public final class LogRecovery {
         }
         final Set<Long> usable = readable.subSet(log.start(), true, end, true);
         // The log of an adopted cluster begins at 0, but its first state is only in a snapshot.
-        if (usable.isEmpty() && (log.start() > 0 || (wasFlushed && !snapshots.isEmpty()))) {
+        final boolean isAdopted = String.valueOf(files.read("identity")).matches("(?s)restore (?!0{8}).*");
+        if (usable.isEmpty() && (log.start() > 0 || isAdopted || (wasFlushed && !snapshots.isEmpty()))) {
             return LogState.unusable(
                     "it has no readable snapshot for its log, which runs from position " + log.start() + " to " + end);
         }
 
         // In a flushed log, a torn write was never acknowledged. Earlier releases did not record whether they flushed.
         if (end < knownEnd || (log.isOpen() && (wasFlushed ? !log.isUnwrittenAt(end) : end < lastRecorded(log)))) {
-            files.write(
-                    LogFiles.INCOMPLETE,
-                    "its log ends at position " + end + " and may lack newer entries, as after a power cut");
+            files.markIncomplete(
+                    "its log ends at position " + end + " and may lack newer entries, as after a power cut or damage");
+            log.saveTail(end);
         }
         final List<Entry> keptSnapshots = snapshots.stream()
                 .filter(part -> usable.contains(part.logPosition))
@@ -129,10 +136,16 @@ public final class LogRecovery {
         final boolean losesSnapshot = !snapshots.isEmpty() && !usable.contains(snapshots.getLast().logPosition);
         if (losesSnapshot) {
             LOGGER.warn(
-                    "the snapshot at position {} cannot be used; the log is replayed from an earlier position",
+                    "the snapshot at position {} is damaged or incomplete; the log is replayed from an earlier position",
                     snapshots.getLast().logPosition);
         }
-        if (losesSnapshot || keptTerms.size() < terms.size() || keptTerms.getLast().logPosition > end) {
+        // No checksum covers the end positions of the terms, which a rewrite recomputes.
+        boolean hasWrongEnd = false;
+        for (int i = 0; i < terms.size(); i++) {
+            final long next = i + 1 < terms.size() ? terms.get(i + 1).termBaseLogPosition : end;
+            hasWrongEnd |= terms.get(i).logPosition != Aeron.NULL_VALUE && terms.get(i).logPosition != next;
+        }
+        if (losesSnapshot || keptTerms.size() < terms.size() || hasWrongEnd) {
             rewrite(keptTerms, keptSnapshots);
         }
         catalog.stop(log, end);

@@ -119,27 +119,9 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
     public static RecordedLog in(final AeronArchive archive) {
         final List<RecordedLog> found = new ArrayList<>();
         archive.listRecordings(
-                0,
-                Integer.MAX_VALUE,
-                (controlSessionId,
-                        correlationId,
-                        recordingId,
-                        startTimestamp,
-                        stopTimestamp,
-                        startPosition,
-                        stopPosition,
-                        initialTermId,
-                        segmentFileLength,
-                        termBufferLength,
-                        mtuLength,
-                        sessionId,
-                        streamId,
-                        strippedChannel,
-                        originalChannel,
-                        sourceIdentity) -> {
-                    if (streamId == ConsensusModule.Configuration.logStreamId()) {
-                        found.add(new RecordedLog(
-                                recordingId, startPosition, stopPosition, termBufferLength, segmentFileLength));
+                0, Integer.MAX_VALUE, (_, _, id, _, _, start, stop, _, segment, term, _, _, stream, _, _, _) -> {
+                    if (stream == ConsensusModule.Configuration.logStreamId()) {
+                        found.add(new RecordedLog(id, start, stop, term, segment));
                     }
                 });
         if (found.isEmpty()) {

@@ -3,6 +3,7 @@ package io.stowage.server.cluster.log;
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.driver.Configuration;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.stowage.codecs.wire.DurableFiles;
@@ -10,7 +11,6 @@ import io.stowage.probe.SparseFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,14 +20,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The segment files of one recording in an archive that is not running.
+ * The segment files of one recording in an archive. They may be changed only while it is not running.
  *
  * @param stop the stop position in the catalog; negative if the recording was still being written when its process ended.
  */
-public record Recording(Path archive, long id, long start, long stop, int termLength, int segmentLength) {
+public record Recording(
+        Path archive,
+        long id,
+        long start,
+        long stop,
+        int termLength,
+        int segmentLength,
+        int initialTermId,
+        int streamId) {
     /** The checksum that is recorded with each frame. */
     public static final Checksum CHECKSUM = Checksums.crc32c();
 
@@ -44,15 +53,20 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
      * damaged frame, or at the recording's stop position. A frame must start at {@code from}.
      */
     long validEnd(final long from) throws IOException {
-        return scan(from, (block, offset) -> {});
+        return scan(from, Long.MAX_VALUE, (block, offset) -> {});
+    }
+
+    /** Returns the start of the Aeron term that contains a position, or of the recording. A frame starts there. */
+    long termStart(final long position) {
+        return Math.max(start, position & -termLength);
     }
 
     /**
      * Passes the frames from position {@code from} on to {@code frames}, each as a buffer and an offset. Stops at the
-     * first invalid frame or the recording's end, and returns that position.
+     * first invalid frame, at {@code to} or at the recording's end, and returns that position.
      */
-    long scan(final long from, final ObjIntConsumer<UnsafeBuffer> frames) throws IOException {
-        final long limit = isOpen() ? Long.MAX_VALUE : stop;
+    long scan(final long from, final long to, final ObjIntConsumer<UnsafeBuffer> frames) throws IOException {
+        final long limit = isOpen() ? to : Math.min(to, stop);
         final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
         long position = Math.min(from, limit);
         long before;
@@ -65,6 +79,7 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
                 position += length;
             }
         } while (position > before);
+        BufferUtil.free(bytes);
         return position;
     }
 
@@ -80,12 +95,14 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
         final int length = BitUtil.align(FrameDescriptor.frameLength(block, offset), FrameDescriptor.FRAME_ALIGNMENT);
         if (length < HEADER
                 || length > termLength - termOffset
-                || block.getInt(offset + DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN)
-                        != termOffset) {
+                || !FrameChecksums.isHeaderValid(block.addressOffset() + offset)
+                || DataHeaderFlyweight.termOffset(block, offset) != termOffset
+                || DataHeaderFlyweight.termId(block, offset) != initialTermId + (int) (position / termLength)
+                || DataHeaderFlyweight.streamId(block, offset) != streamId) {
             return 0;
         }
         if (FrameDescriptor.isPaddingFrame(block, offset)) {
-            return length;
+            return termOffset + length == termLength ? length : 0;
         }
         // The archive stores the checksum in place of the session ID.
         final boolean isValid = offset + length <= block.capacity()
@@ -95,25 +112,20 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
     }
 
     /**
-     * Returns whether the invalid frame at a position overlaps an all-zero disk sector, which indicates an unfinished
-     * write rather than damage. False if the segment file is missing or too short.
+     * Returns whether the invalid frame at a position is an unfinished write rather than damage: only zeros follow its
+     * start or a sector boundary in it, and no flipped bit explains it. False if the segment file is missing or short.
      */
     boolean isUnwrittenAt(final long position) throws IOException {
         if (segment(position).toFile().length() < segmentLength) {
             return false;
         }
-        final ByteBuffer bytes = ByteBuffer.allocate(READ_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        read(position, bytes);
-        final int length = Math.clamp(bytes.getInt(0), HEADER, READ_BYTES - SECTOR_BYTES);
-        int from = 0;
-        while (from < length) {
-            final int count = SECTOR_BYTES - (int) ((position + from) % SECTOR_BYTES);
-            if (bytes.slice(from, count).equals(ByteBuffer.allocate(count))) {
-                return true;
-            }
-            from += count;
-        }
-        return false;
+        final long written = writtenBeyond(position);
+        final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
+        final UnsafeBuffer frame = new UnsafeBuffer(bytes, 0, read(position, bytes));
+        final int length = Math.clamp(frame.getInt(0), HEADER, Configuration.MAX_UDP_PAYLOAD_LENGTH);
+        return written == 0
+                || (BitUtil.align(position + written, SECTOR_BYTES) < position + length
+                        && !IndexChecksums.correctBit(frame, 0, length, () -> frameLength(frame, 0, position) > 0));
     }
 
     /** Returns the checksum stored in the header of the first retained frame, without verifying it. */
@@ -145,6 +157,16 @@ public record Recording(Path archive, long id, long start, long stop, int termLe
             }
         }
         return end - position;
+    }
+
+    /** Keeps the files that a truncation would change, if there is space. They may hold the only copy of entries. */
+    void saveTail(final long position) throws IOException {
+        for (final long base : writtenBeyond(position) > 0 ? segmentsFrom(position) : new long[0]) {
+            final Path saved = Path.of(segment(base) + ".cut-at-" + position);
+            if (Files.notExists(saved) && archive.toFile().getUsableSpace() > 2L * segmentLength) {
+                DurableFiles.forceTree(Files.copy(segment(base), saved));
+            }
+        }
     }
 
     /** Durably erases everything from a position on, so that no old frame can reappear after new ones. */

@@ -45,7 +45,7 @@ public final class TermHistory {
         final Map<Long, Long> bases = new HashMap<>();
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         final NewLeadershipTermEventDecoder event = new NewLeadershipTermEventDecoder();
-        log.scan(log.start(), (block, frame) -> {
+        log.scan(log.start(), Long.MAX_VALUE, (block, frame) -> {
             final int message = frame + DataHeaderFlyweight.HEADER_LENGTH;
             if (!FrameDescriptor.isPaddingFrame(block, frame)
                     && FrameDescriptor.frameFlags(block, frame) == FrameDescriptor.UNFRAGMENTED

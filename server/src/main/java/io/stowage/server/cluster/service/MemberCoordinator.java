@@ -3,6 +3,7 @@ package io.stowage.server.cluster.service;
 import io.stowage.codecs.MemberControlDecoder;
 import io.stowage.codecs.MemberCredentialStatusDecoder;
 import io.stowage.codecs.MemberStateHashDecoder;
+import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.Engine;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.agreement.CredentialReports;
@@ -47,7 +48,10 @@ final class MemberCoordinator {
         this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, replies);
         this.credentials =
                 new CredentialReports(ctx, host.authenticationMonitor(), host.hashPublisher(), engine, replies);
-        engine.troublesOfHost(credentials::addTo);
+        engine.troublesOfHost(faults -> {
+            credentials.addTo(faults);
+            host.status().storage.damagedMembers.get().forEach(id -> faults.add(TroubleKind.STORAGE_DAMAGED, id));
+        });
         engine.memberStatusOfHost(host.statuses()::writeTo);
         this.moves = new MemberMoves(ctx, host.names(), engine, replies);
         this.chunkFeed = chunkFeed;

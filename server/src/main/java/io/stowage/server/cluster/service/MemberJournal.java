@@ -13,6 +13,7 @@ import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotException;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.server.snapshot.StorageStatus;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -43,6 +44,7 @@ public final class MemberJournal implements AutoCloseable {
     private final JournalDirectoryLock lock;
     private final ErrorHandler errorHandler;
     private final DiskSpace disk;
+    private final StorageStatus storage;
     private final Engine engine;
     private @Nullable Journal journal;
     private @Nullable JournalComparison comparison;
@@ -63,11 +65,13 @@ public final class MemberJournal implements AutoCloseable {
             final JournalDirectoryLock lock,
             final ErrorHandler errorHandler,
             final DiskSpace disk,
+            final StorageStatus storage,
             final Engine engine) {
         this.settings = settings;
         this.lock = lock;
         this.errorHandler = errorHandler;
         this.disk = disk;
+        this.storage = storage;
         this.engine = engine;
     }
 
@@ -280,7 +284,13 @@ public final class MemberJournal implements AutoCloseable {
         final int workCount = commit();
         if (nowNs - nextSpaceCheckNs >= 0) {
             nextSpaceCheckNs = nowNs + SPACE_CHECK_INTERVAL_NS;
-            if (appender != null && !appender.checkSpace()) {
+            final String damage = storage.journalDamage.get();
+            if (damage != null) {
+                if (journal != null) {
+                    replace(damage);
+                }
+                storage.journalDamage.set(null);
+            } else if (appender != null && !appender.checkSpace()) {
                 suspend(nearlyFull());
             } else if (isSuspended && disk.hasSpaceForJournal()) {
                 resume();

@@ -13,10 +13,10 @@ import io.stowage.codecs.wire.DriverTime;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.log.FrameChecksums;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.log.RecordedLog;
-import io.stowage.server.cluster.log.Recording;
 import io.stowage.server.cluster.service.StowageService;
 import io.stowage.server.cluster.session.ArchiveAccess;
 import io.stowage.server.cluster.session.ClusterAuthenticator;
@@ -27,6 +27,7 @@ import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.session.SessionQuotas;
+import io.stowage.server.snapshot.StorageStatus;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -109,7 +110,7 @@ final class AeronContexts {
         return lock.mark().level() < FeatureLevel.V0_2 || !ctx.canProveItself();
     }
 
-    Archive.Context archive(final ErrorRelay errors) {
+    Archive.Context archive(final ErrorRelay errors, final StorageStatus storage) {
         final Archive.Context archive = new Archive.Context();
         return archive.aeronDirectoryName(ctx.media().aeronDirectoryName())
                 .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
@@ -129,7 +130,8 @@ final class AeronContexts {
                 .segmentFileLength(ctx.log().segmentBytes())
                 .fileSyncLevel(ctx.syncLevel() == SyncLevel.BATCH ? FORCED : NOT_FORCED)
                 .catalogFileSyncLevel(FORCED)
-                .recordChecksum(Recording.CHECKSUM)
+                .recordChecksum(FrameChecksums::onRecord)
+                .replayChecksum(FrameChecksums.onReplay(() -> storage.wantsScrub.set(true)))
                 .lowStorageSpaceThreshold(LogRetention.ARCHIVE_MIN_FREE_BYTES);
     }
 

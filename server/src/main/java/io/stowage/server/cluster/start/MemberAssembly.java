@@ -31,7 +31,9 @@ import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.leadership.MemberCore;
 import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
 import io.stowage.server.cluster.log.LightLoadSnapshots;
+import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRetention;
+import io.stowage.server.cluster.log.Scrubber;
 import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MemberAddresses;
 import io.stowage.server.cluster.members.MemberListFile;
@@ -63,11 +65,13 @@ import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.lifecycle.VitalThreads;
 import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.server.snapshot.StorageStatus;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -176,7 +180,7 @@ public final class MemberAssembly implements AutoCloseable {
     private final class Voter implements Participant {
         @Override
         public void start(final ResourceStack opened) {
-            final Archive archive = opened.keep(Archive.launch(contexts.archive(errors)
+            final Archive archive = opened.keep(Archive.launch(contexts.archive(errors, storage())
                     .threadFactory(new VitalThreads(errors, host::isClosing, MemberAssembly.this::termination))
                     .errorHandler(host.storageErrors())));
             ctx.media().wakeups().addOwnClient(archive.context().aeron());
@@ -211,21 +215,24 @@ public final class MemberAssembly implements AutoCloseable {
                     MemberAssembly.this::onTerminated));
             opened.keep(moves.start());
             opened.keep(retention.start());
-            if (ctx.snapshots().isOn()) {
-                final LightLoadSnapshots lightLoad =
-                        new LightLoadSnapshots(ctx.log().earlySnapshotBytes(), System.nanoTime());
-                opened.keep(ClusterSnapshotSchedule.start(
-                        ctx.snapshots().intervalBytes(),
-                        host.disk(),
-                        grownBytes -> lightLoad.isDue(System.nanoTime(), memberProgress.logPosition(), grownBytes)
-                                || retention.wantsSnapshot()
-                                || (grownBytes >= ctx.log().segmentBytes() / 2 && isAnyDiskNearlyFull()),
-                        memberProgress::logPosition,
-                        memberProgress::firstLogPosition,
-                        core::snapshotCount,
-                        MemberAssembly.this::takeSnapshot,
-                        errors));
-            }
+            final LightLoadSnapshots lightLoad =
+                    new LightLoadSnapshots(ctx.log().earlySnapshotBytes(), System.nanoTime());
+            final LongPredicate isDue =
+                    grownBytes -> lightLoad.isDue(System.nanoTime(), memberProgress.logPosition(), grownBytes)
+                            || retention.wantsSnapshot()
+                            || (grownBytes >= ctx.log().segmentBytes() / 2 && isAnyDiskNearlyFull());
+            opened.keep(new ClusterSnapshotSchedule(
+                    ctx.snapshots().isOn() ? ctx.snapshots().intervalBytes() : Long.MAX_VALUE,
+                    host.disk(),
+                    grownBytes -> storage().wantsSnapshot.getAndSet(false)
+                            || (ctx.snapshots().isOn() && isDue.test(grownBytes)),
+                    memberProgress::logPosition,
+                    memberProgress::firstLogPosition,
+                    core::snapshotCount,
+                    MemberAssembly.this::takeSnapshot,
+                    errors));
+            opened.keep(new Scrubber(
+                    new LogFiles(ctx.directory()), host, archive.context().aeron()));
             opened.keep(StatusExchange.start(ctx, host, statuses, core::hasLeader, memberProgress::logPosition));
         }
 
@@ -236,6 +243,11 @@ public final class MemberAssembly implements AutoCloseable {
                 host.storageErrors().onError(cause);
                 failure.stop(cause instanceof AeronException e ? StartFailure.of(ctx.memberId(), e) : cause);
             }
+        }
+
+        @Override
+        public StorageStatus storage() {
+            return host.status().storage;
         }
 
         @Override
@@ -311,6 +323,7 @@ public final class MemberAssembly implements AutoCloseable {
                 lock,
                 errors,
                 host.disk(),
+                host.status().storage,
                 engine));
         engine.auditListener(host.auditLog());
         joined.keep(() -> host.summarise(engine));

@@ -16,6 +16,7 @@ import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.config.EncryptionMode;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.snapshot.StorageStatus;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -66,7 +67,9 @@ class ConsensusFilterTest {
         assertThat(filter.reply(PORT, new UnsafeBuffer(query), query.length, source))
                 .isNotNull();
         for (int at = 0; at < query.length; at++) {
-            assertThat(filter.reply(PORT, new UnsafeBuffer(query), at, source)).isNull();
+            assertThat(filter.reply(PORT, new UnsafeBuffer(query), at, source) != null)
+                    .as("only a query of release 0.5, which lacks the last two fields, is answered")
+                    .isEqualTo(at == query.length - 2 * Long.BYTES);
             final byte[] damaged = query.clone();
             damaged[at] = (byte) ~damaged[at];
             final ByteBuffer reply = filter.reply(PORT, new UnsafeBuffer(damaged), damaged.length, source);
@@ -105,6 +108,6 @@ class ConsensusFilterTest {
     }
 
     private static OwnState stateOf(final ClusterIdentity identity) {
-        return new OwnState(0, identity, new LogState(LogState.Condition.INTACT, 1, 0, ""), 1);
+        return new OwnState(0, identity, new LogState(LogState.Condition.INTACT, 1, 0, ""), 1, new StorageStatus());
     }
 }

@@ -13,10 +13,12 @@ import io.stowage.server.cluster.join.JoinRules.Fetch;
 import io.stowage.server.cluster.join.JoinRules.Join;
 import io.stowage.server.cluster.join.JoinRules.Wait;
 import io.stowage.server.cluster.join.PeerState.Activity;
+import io.stowage.server.snapshot.StorageStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class JoinRulesTest {
@@ -25,6 +27,31 @@ class JoinRulesTest {
     private static final ClusterIdentity OURS = new ClusterIdentity(CLUSTER, 7, 11);
     private static final ClusterIdentity BEFORE_RESTORE = new ClusterIdentity(CLUSTER, 0, 5);
     private static final ClusterIdentity OTHER = new ClusterIdentity(new UUID(3, 4), 0, 5);
+
+    @Test
+    void shouldLeaveForRepairInTurnAndOnlyIfAMajorityCanSupplyTheState() {
+        final long unreadable = StorageStatus.NEEDS_SNAPSHOT;
+        assertThat(leaving(0, 0, 0)).isEmpty();
+        assertThat(leaving(0, 64, 0)).containsExactly(1);
+        assertThat(leaving(64, 64, 64)).containsExactly(0);
+        assertThat(leaving(64, unreadable, 0)).containsExactly(1);
+        assertThat(leaving(unreadable, unreadable, 0)).isEmpty();
+        assertThat(leaving(64, 0)).as("with one member down").isEmpty();
+    }
+
+    private static List<Integer> leaving(final long... readableFrom) {
+        final List<PeerState> all = IntStream.range(0, readableFrom.length)
+                .mapToObj(id -> new PeerState(id, OURS, INTACT, FOLLOWING, 3, 0, 3, readableFrom[id], 0))
+                .toList();
+        return all.stream()
+                .filter(own -> {
+                    final List<PeerState> peers =
+                            all.stream().filter(peer -> !peer.equals(own)).toList();
+                    return new JoinRules(3, own, peers, peers, Map.of()).mayLeaveForRepair();
+                })
+                .map(PeerState::member)
+                .toList();
+    }
 
     @Test
     void shouldFormAClusterOfAllEmptyMembersAtOnceAndOfAMajorityAfterTheWait() {
@@ -71,8 +98,8 @@ class JoinRulesTest {
 
     @Test
     void shouldAbstainUpToTheTermOfAnyCandidate() {
-        final PeerState candidate = new PeerState(4, OURS, INTACT, ELECTING, 3, 0, 9);
-        final PeerState foreign = new PeerState(2, OTHER, INTACT, ELECTING, 50, 0, 50);
+        final PeerState candidate = new PeerState(4, OURS, INTACT, ELECTING, 3, 0, 9, 0, 0);
+        final PeerState foreign = new PeerState(2, OTHER, INTACT, ELECTING, 50, 0, 50, 0, 0);
 
         assertThat(rules(5, empty(0), intact(1, LEADING, 3), foreign, candidate).highestTerm(OURS))
                 .isEqualTo(9);
@@ -155,18 +182,18 @@ class JoinRulesTest {
     }
 
     private static PeerState empty(final int member) {
-        return new PeerState(member, NEW, EMPTY, WAITING, -1, 0, -1);
+        return new PeerState(member, NEW, EMPTY, WAITING, -1, 0, -1, 0, 0);
     }
 
     private static PeerState intact(final int member, final Activity activity, final long term) {
-        return new PeerState(member, OURS, INTACT, activity, term, 1_000, term);
+        return new PeerState(member, OURS, INTACT, activity, term, 1_000, term, 0, 0);
     }
 
     private static PeerState incomplete(final int member, final Activity activity, final long end) {
-        return new PeerState(member, OURS, INCOMPLETE, activity, 3, end, 3);
+        return new PeerState(member, OURS, INCOMPLETE, activity, 3, end, 3, 0, 0);
     }
 
     private static PeerState of(final ClusterIdentity identity, final int member) {
-        return new PeerState(member, identity, INTACT, FOLLOWING, 3, 1_000, 3);
+        return new PeerState(member, identity, INTACT, FOLLOWING, 3, 1_000, 3, 0, 0);
     }
 }

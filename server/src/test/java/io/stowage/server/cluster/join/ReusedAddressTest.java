@@ -18,6 +18,7 @@ import io.stowage.server.driver.DriverActivityIdleStrategy;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.snapshot.StorageStatus;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -116,8 +117,12 @@ class ReusedAddressTest {
     }
 
     private static OwnState state(final int member) {
-        final OwnState state =
-                new OwnState(member, IDENTITY, new LogState(LogState.Condition.INTACT, 1, 0, ""), LogState.NO_TERM);
+        final OwnState state = new OwnState(
+                member,
+                IDENTITY,
+                new LogState(LogState.Condition.INTACT, 1, 0, ""),
+                LogState.NO_TERM,
+                new StorageStatus());
         state.markStarting();
         return state;
     }

@@ -1,0 +1,36 @@
+package io.stowage.server.cluster.join;
+
+import io.stowage.server.snapshot.StorageStatus;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Repairs a damaged archive: first a new snapshot supersedes the damage, and then the member fetches the state. */
+final class DamageRepair {
+    private static final long SNAPSHOT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SNAPSHOT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Long enough for members that find damage at the same time to learn of each other. */
+    private static final long LEAVE_DELAY_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private long nextSnapshotNs = System.nanoTime();
+    private long neededAtNs = nextSnapshotNs;
+
+    /** Publishes the members' damage, and returns whether this member must now restart. */
+    boolean review(final JoinRules rules, final StorageStatus storage, final long nowNs) {
+        final List<PeerState> damaged =
+                rules.cluster().filter(peer -> peer.readableFrom() != 0).toList();
+        storage.damagedMembers.set(damaged.stream().map(PeerState::member).toList());
+        if (nowNs - nextSnapshotNs >= 0 && damaged.stream().anyMatch(DamageRepair::awaitsSnapshot)) {
+            nextSnapshotNs = nowNs + SNAPSHOT_INTERVAL_NS;
+            storage.wantsSnapshot.set(true);
+        }
+        if (!rules.mayLeaveForRepair()) {
+            neededAtNs = nowNs;
+        }
+        return nowNs - neededAtNs > (awaitsSnapshot(rules.own()) ? SNAPSHOT_TIMEOUT_NS : LEAVE_DELAY_NS);
+    }
+
+    private static boolean awaitsSnapshot(final PeerState member) {
+        return member.readableFrom() == StorageStatus.NEEDS_SNAPSHOT && member.hasLeader();
+    }
+}

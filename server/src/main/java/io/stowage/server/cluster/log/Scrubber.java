@@ -1,0 +1,109 @@
+package io.stowage.server.cluster.log;
+
+import io.aeron.Aeron;
+import io.stowage.server.host.Host;
+import io.stowage.server.journal.JournalException;
+import io.stowage.server.journal.JournalRetention;
+import io.stowage.server.journal.JournalVerifier;
+import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.server.snapshot.StorageStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/** Verifies all that a member stores, in the background and at a bounded rate. Others repair what it reports. */
+public final class Scrubber implements AutoCloseable {
+    private static final long TICK_MS = 1_000;
+    private static final long MIN_REST_NS = 10_000_000_000L;
+    private static final int REST_IN_PASSES = 30;
+    private static final int BURST_BYTES = 1 << 20;
+    private static final long BURST_PAUSE_MS = 16;
+
+    private final LogFiles files;
+    private final Host host;
+    private final ArchiveCheck archive;
+    private final PeriodicTask task;
+    private long nextPassNs = System.nanoTime();
+    private long indexBytes;
+    private long burstBytes;
+
+    public Scrubber(final LogFiles files, final Host host, final Aeron aeron) {
+        this.files = files;
+        this.host = host;
+        archive = new ArchiveCheck(files, aeron.countersReader(), this::throttle);
+        task = new PeriodicTask("stowage-scrub", TICK_MS, () -> tick(host.status().storage), host.errors());
+        task.start();
+    }
+
+    private void tick(final StorageStatus status) {
+        final long startNs = System.nanoTime();
+        try {
+            if (files.recordingLog().toFile().length() != indexBytes) {
+                indexBytes = files.recordingLog().toFile().length();
+                IndexChecksums.addMissing(files.recordingLog());
+            }
+            final boolean isUrgent = status.readableFrom.get() == StorageStatus.NEEDS_SNAPSHOT;
+            if (status.wantsScrub.getAndSet(false) || isUrgent || startNs - nextPassNs >= 0) {
+                scrub(status);
+                final long passNs = status.isDamaged() || isUrgent ? 0 : System.nanoTime() - startNs;
+                nextPassNs = System.nanoTime() + Math.max(MIN_REST_NS, REST_IN_PASSES * passNs);
+            }
+        } catch (final CancellationException closing) {
+            // The next start begins a new pass.
+        } catch (final IOException e) {
+            host.errors().onError(e);
+        }
+    }
+
+    /** The files are in use, so damage counts only if it is found again after a pause. */
+    private void scrub(final StorageStatus status) throws IOException {
+        final ArchiveCheck.Damage found = archive.run(true);
+        final long from = found == null ? 0 : found.readableFrom();
+        if (found == null) {
+            status.readableFrom.set(0);
+        } else if (from != status.readableFrom.get() && task.pause(TICK_MS) && found.equals(archive.run(true))) {
+            report(found.text());
+            files.write(LogFiles.DAMAGED, found.text());
+            status.readableFrom.set(from);
+        }
+        final String journal = journalDamage(files.directory());
+        if (journal != null && task.pause(TICK_MS) && journal.equals(journalDamage(files.directory()))) {
+            report(journal);
+            status.journalDamage.set(journal);
+        }
+    }
+
+    private void report(final String damage) {
+        LoggerFactory.getLogger(Scrubber.class).error("stored data is damaged: {}; check the disk", damage);
+        host.errors().onError(new IOException(damage));
+    }
+
+    private @Nullable String journalDamage(final Path home) {
+        try {
+            String found = JournalVerifier.verify(home, (_, _, _, _, _, _, length) -> throttle(length))
+                    .damage();
+            for (final SnapshotStore.Checked snapshot : new SnapshotStore(home).check()) {
+                found = snapshot.fault() == null ? found : snapshot.file().path() + ": " + snapshot.fault();
+            }
+            return found;
+        } catch (final JournalException e) {
+            return JournalRetention.hasJournal(home) ? e.getMessage() : null;
+        }
+    }
+
+    private void throttle(final int bytes) {
+        for (burstBytes += bytes; burstBytes >= BURST_BYTES; burstBytes -= BURST_BYTES) {
+            if (!task.pause(BURST_PAUSE_MS)) {
+                throw new CancellationException();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        task.close(60 * TICK_MS);
+    }
+}

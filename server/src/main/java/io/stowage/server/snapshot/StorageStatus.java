@@ -1,0 +1,40 @@
+package io.stowage.server.snapshot;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** What a server knows of damage in stored data and of backups, shared between threads. */
+public final class StorageStatus {
+    public static final long LOG_READABLE = 1;
+    public static final long NEEDS_SNAPSHOT = Long.MAX_VALUE;
+
+    /**
+     * 0 if the archive is intact. Otherwise the log position from which it can be replayed, {@link #LOG_READABLE} if
+     * only an index is damaged, or {@link #NEEDS_SNAPSHOT} until a snapshot supersedes the damage.
+     */
+    public final AtomicLong readableFrom = new AtomicLong();
+
+    /** Why the journal must be replaced, or null. */
+    public final AtomicReference<@Nullable String> journalDamage = new AtomicReference<>();
+
+    public final AtomicReference<List<Integer>> damagedMembers = new AtomicReference<>(List.of());
+    public final AtomicBoolean wantsScrub = new AtomicBoolean();
+    public final AtomicBoolean wantsSnapshot = new AtomicBoolean();
+
+    public final AtomicLong lastBackupMs = new AtomicLong();
+
+    public StorageStatus() {}
+
+    /** Records the time of a verified backup. Times in the future, from a wrong clock, are dropped. */
+    public void onBackup(final long timeMs) {
+        final long nowMs = System.currentTimeMillis();
+        lastBackupMs.updateAndGet(known -> Math.max(known > nowMs ? 0 : known, timeMs > nowMs ? 0 : timeMs));
+    }
+
+    public boolean isDamaged() {
+        return readableFrom.get() != 0 || journalDamage.get() != null;
+    }
+}
