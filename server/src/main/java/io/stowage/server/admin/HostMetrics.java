@@ -49,6 +49,7 @@ final class HostMetrics {
             page.add(Metrics.LEADS, status.isLeading() ? 1 : 0);
             page.add(Metrics.OVERFLOWS, (double) status.overflowCount());
             final TlsListener tls = status.tls();
+            page.add(Metrics.INVALID_FRAMES, status.driver == null ? 0 : (double) status.driver.invalidCount());
             page.add(Metrics.TLS_CONNECTIONS, tls == null ? 0 : tls.connectionCount());
             page.add(Metrics.TLS_REFUSED, tls == null ? 0 : (double) tls.refusedCount());
             page.add(Metrics.TLS_EXPIRY, tls == null ? 0 : (double) tls.expiry().getEpochSecond());

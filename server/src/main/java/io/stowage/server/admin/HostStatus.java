@@ -1,5 +1,6 @@
 package io.stowage.server.admin;
 
+import io.stowage.server.driver.EmbeddedDriver;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.events.EventHistory;
 import io.stowage.server.snapshot.StorageStatus;
@@ -25,6 +26,7 @@ public final class HostStatus {
     private volatile BooleanSupplier isStarting = () -> true;
     private volatile BooleanSupplier isStalled = () -> false;
     private volatile LongSupplier overflowCount = () -> 0;
+    volatile @Nullable EmbeddedDriver driver;
     private volatile @Nullable ServerCounters counters;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable MemberEncryption encryption;
@@ -109,6 +111,10 @@ public final class HostStatus {
 
     public void encryption(final MemberEncryption value) {
         encryption = value;
+    }
+
+    public void driver(final @Nullable EmbeddedDriver value) {
+        driver = value;
     }
 
     /** {@return the encryption between members, or null on a standalone server} */

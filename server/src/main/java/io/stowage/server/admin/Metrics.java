@@ -40,6 +40,8 @@ public final class Metrics {
             Metric.Type.GAUGE,
             "stowage_peer_encryption_required",
             "1 if this member exchanges only encrypted datagrams with the other members");
+    static final Metric INVALID_FRAMES =
+            host(Metric.Type.COUNTER, "stowage_invalid_frames", "datagrams dropped for a malformed Aeron frame");
     static final Metric PEER_HANDSHAKES =
             host(Metric.Type.COUNTER, "stowage_peer_handshakes", "key exchanges with members and backups");
     static final Metric PEER_REJECTED = host(

@@ -105,9 +105,6 @@ final class DecryptingReceiveEndpoint extends DrainingReceiveEndpoint {
     @Override
     protected void send(
             final ByteBuffer frame, final int length, final int transportIndex, final InetSocketAddress destination) {
-        if (!hasDestination(transportIndex)) {
-            return;
-        }
         outgoing.wrap(frame);
         final long key = MemberStreams.keyOf(outgoing);
         final PeerKind peer = encryption.owners().of(key);

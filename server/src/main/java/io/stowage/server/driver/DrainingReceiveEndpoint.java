@@ -2,7 +2,6 @@ package io.stowage.server.driver;
 
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_DATA;
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_PAD;
-import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_RTTM;
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SETUP;
 
 import io.aeron.cluster.ConsensusModule;
@@ -13,6 +12,7 @@ import io.aeron.driver.ReceiveChannelEndpointSupplier;
 import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
@@ -56,6 +56,7 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final DatagramFilter filter;
     private final int port;
     private final CatchUpProgress catchUp = new CatchUpProgress();
+    private final FrameValidator validator = new FrameValidator();
     private int expectedLogOffset;
 
     DrainingReceiveEndpoint(
@@ -178,6 +179,7 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
                 streamId == LOG_STREAM && hasDestination(REPLAY_TRANSPORT) && hasDestination(LIVE_TRANSPORT);
         final int lostBytes = isCatchingUp ? catchUp.lostBytes(termId, termOffset, length) : length;
         if (lostBytes > 0) {
+            validator.onNak(streamId, sessionId, termId, termOffset, lostBytes);
             super.sendNakMessage(sources, sessionId, streamId, termId, termOffset, lostBytes);
         }
     }
@@ -188,7 +190,6 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length,
             final InetSocketAddress source,
             final int transportIndex) {
-
         if (header.streamId() == LOG_STREAM) {
             if (header.termOffset() != expectedLogOffset) {
                 activity.onRetryDue();
@@ -200,7 +201,6 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         }
         if (length > DataHeaderFlyweight.HEADER_LENGTH || header.headerType() == HDR_TYPE_PAD) {
             activity.onReceived(header.streamId());
-
         } else if (revokesCatchUpReplay(header, buffer, length)) {
             return length;
         }
@@ -259,22 +259,33 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final DatagramFilter dataFilter) {
         switch (FrameDescriptor.frameType(buffer, 0)) {
             case HDR_TYPE_DATA, HDR_TYPE_PAD -> {
-                if (dataFilter.accepts(port, buffer, length)) {
-                    received.data.wrap(buffer);
+                received.data.wrap(buffer);
+                // A follower merges the log from two sources, which overlap by design.
+                if (counted(validator.isValid(received.data, length))
+                        && dataFilter.accepts(port, buffer, length)
+                        && (received.data.streamId() == LOG_STREAM || validator.claimRange())) {
                     onData(received.data, buffer, length, source, transportIndex);
                 }
             }
             case HDR_TYPE_SETUP -> {
                 activity.onActivity();
                 received.setup.wrap(buffer);
-                super.onSetupMessage(received.setup, buffer, length, source, transportIndex);
+                if (counted(validator.isValid(received.setup, length, context.imageLivenessTimeoutNs()))) {
+                    super.onSetupMessage(received.setup, buffer, length, source, transportIndex);
+                }
             }
-            case HDR_TYPE_RTTM -> {
-                received.roundTrip.wrap(buffer);
-                super.onRttMeasurement(received.roundTrip, buffer, length, source, transportIndex);
-            }
+            // RTT measurements are not used.
             default -> {}
         }
+    }
+
+    private boolean counted(final boolean isValid) {
+        if (!isValid) {
+            context.systemCounters()
+                    .get(SystemCounterDescriptor.INVALID_PACKETS)
+                    .increment();
+        }
+        return isValid;
     }
 
     /**
@@ -286,6 +297,5 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
         private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
         private final DataHeaderFlyweight data = new DataHeaderFlyweight(buffer);
         private final SetupFlyweight setup = new SetupFlyweight(buffer);
-        private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight(buffer);
     }
 }

@@ -2,6 +2,8 @@ package io.stowage.server.driver;
 
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_ERR;
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_NAK;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_RSP_SETUP;
+import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_RTTM;
 import static io.aeron.protocol.HeaderFlyweight.HDR_TYPE_SM;
 
 import io.aeron.driver.Configuration;
@@ -10,6 +12,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.SendChannelEndpointSupplier;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.ErrorFlyweight;
@@ -103,6 +106,33 @@ public class DrainingSendEndpoint extends IsolatingSendEndpoint {
     }
 
     @Override
+    public boolean isValidFrame(final UnsafeBuffer buffer, final int length) {
+        received.status.wrap(buffer);
+        received.nak.wrap(buffer);
+        received.error.wrap(buffer);
+        final boolean isValid = switch (FrameDescriptor.frameType(buffer, 0)) {
+            case HDR_TYPE_SM ->
+                length >= StatusMessageFlyweight.HEADER_LENGTH
+                        && received.status.frameLength() == length
+                        && FrameValidator.isOffset(received.status.consumptionTermOffset(), Integer.MAX_VALUE)
+                        && received.status.receiverWindowLength() >= 0;
+            // Aeron itself checks a NAK's range against the term.
+            case HDR_TYPE_NAK ->
+                length >= NakFlyweight.HEADER_LENGTH
+                        && FrameValidator.isOffset(received.nak.termOffset(), Integer.MAX_VALUE);
+            case HDR_TYPE_ERR ->
+                length >= ErrorFlyweight.HEADER_LENGTH
+                        && length <= ErrorFlyweight.MAX_ERROR_FRAME_LENGTH
+                        && buffer.getInt(ErrorFlyweight.ERROR_STRING_FIELD_OFFSET)
+                                == length - ErrorFlyweight.HEADER_LENGTH;
+            case HDR_TYPE_RTTM, HDR_TYPE_RSP_SETUP -> false;
+            default -> true;
+        };
+        // Aeron rejects and counts an empty datagram.
+        return super.isValidFrame(buffer, isValid ? length : 0);
+    }
+
+    @Override
     public void onStatusMessage(
             final StatusMessageFlyweight message,
             final UnsafeBuffer buffer,
@@ -127,7 +157,13 @@ public class DrainingSendEndpoint extends IsolatingSendEndpoint {
     public void onNakMessage(
             final NakFlyweight message, final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
         activity.onActivity();
-        super.onNakMessage(message, buffer, length, source);
+        try {
+            super.onNakMessage(message, buffer, length, source);
+        } catch (final IndexOutOfBoundsException | IllegalArgumentException startsInsideAFrame) {
+            context.systemCounters()
+                    .get(SystemCounterDescriptor.INVALID_PACKETS)
+                    .increment();
+        }
     }
 
     private void dispatch(final int length, final InetSocketAddress source, final DriverConductorProxy conductor) {

@@ -1,5 +1,7 @@
 package io.stowage.server.driver;
 
+import static io.aeron.driver.status.SystemCounterDescriptor.INVALID_PACKETS;
+
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.exceptions.ActiveDriverException;
@@ -147,8 +149,19 @@ public final class EmbeddedDriver implements AutoCloseable {
         return driver.driver().sharedAgentInvoker();
     }
 
+    /** {@return the number of datagrams that were dropped as malformed} */
+    public synchronized long invalidCount() {
+        return isClosing.get()
+                ? 0
+                : driver.driver()
+                        .context()
+                        .systemCounters()
+                        .get(INVALID_PACKETS)
+                        .get();
+    }
+
     @Override
-    public void close() {
+    public synchronized void close() {
         isClosing.set(true);
         watch.close();
         driver.close();

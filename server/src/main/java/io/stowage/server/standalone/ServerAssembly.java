@@ -113,6 +113,7 @@ public final class ServerAssembly implements AutoCloseable {
                 ? host.keep(EmbeddedDriver.launch(
                         ctx.media(), ctx.sessions(), errors, DatagramFilter.NONE, settings -> settings))
                 : null;
+        status.driver(driver);
         final AgentInvoker driverInvoker = driver == null ? null : driver.invoker();
         final Aeron aeron = host.keep(connect(ctx, driverInvoker, errors));
 

@@ -139,12 +139,12 @@ public final class MemberAssembly implements AutoCloseable {
         new SnapshotStore(ctx.directory()).deleteUnfinished();
 
         this.gate = new JoinGate(ctx, names, encryption, new Voter(), host.storageErrors());
-        host.keep(EmbeddedDriver.launch(
+        status.driver(host.keep(EmbeddedDriver.launch(
                 ctx.media(),
                 ctx.sessions(),
                 errors,
                 gate.filter(),
-                settings -> contexts.driver(settings).nameResolver(names)));
+                settings -> contexts.driver(settings).nameResolver(names))));
         LogBufferSpace.shortage(ctx).ifPresent(shortage -> {
             throw new ServerException(shortage);
         });
