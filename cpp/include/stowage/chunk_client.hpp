@@ -87,8 +87,8 @@ struct DiskHealth {
 /// What a chunk measured of itself. It also keeps the fence that was the newest when the measurement began: the server must
 /// not think that the figures hold what became live afterwards.
 struct Measurement {
-    /// Peers beyond these are not sent.
-    static constexpr std::size_t kMaxPeers = 1600;
+    /// Peers beyond these are not sent, so that a keepalive fits an MTU of 1,280. The server keeps 16.
+    static constexpr std::size_t kMaxPeers = 80;
 
     std::optional<TierSpace> capacity;     ///< Large and slow media; not set: not offered.
     std::optional<TierSpace> performance;  ///< Small and fast media; not set: not offered.

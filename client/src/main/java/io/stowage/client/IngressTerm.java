@@ -7,7 +7,7 @@ import io.stowage.codecs.Role;
  * eighth of a term.
  *
  * <p>Client and leader each map three terms per session and eventually touch all their pages. Chunks, of which there
- * are thousands, therefore get short terms, just long enough for a keepalive that reports on 1,600 peers.
+ * are thousands, therefore get short terms, which are long enough for any keepalive.
  */
 final class IngressTerm {
     private static final String REPORT_TERM_LENGTH = "8m";

@@ -114,7 +114,11 @@ final class ChunkFrames {
         measured.diskFigures().writeTo(figures);
         encodeTier(measured, Tier.CAPACITY);
         encodeTier(measured, Tier.PERFORMANCE);
+        // 80 peers fit an MTU of 1,280. The server keeps 16, and the chunk's own ID, which stands for its link.
         for (int i = 0; i < measured.peerCount(); i++) {
+            if (i >= 80 && measured.peer(i) != chunk) {
+                continue;
+            }
             keepAlive
                     .peer(measured.peer(i))
                     .roundTripMicros(measured.peerRoundTripMicros(i))

@@ -240,7 +240,7 @@ public final class ChunkMeasurement {
     }
 
     /**
-     * Reports a degraded network path to a peer. Call it once for each such peer.
+     * Reports a degraded network path to a peer. Call it once for each such peer. Only the first 80 are sent.
      *
      * @param chunk the peer's chunk id.
      * @param roundTripMicros the median round-trip time in microseconds, or {@code 0xFFFF_FFFEL} if the peer is

@@ -17,6 +17,7 @@ import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.DatagramSeal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +95,22 @@ class ChunkProtocolTest {
 
     private void ack(final ChunkProtocol protocol, final KeepAliveDecoder keepAlive, final long fence) {
         deliver(protocol, server.keepAlive(keepAlive.header().correlationId(), ResultCode.OK, Reason.NONE, fence, 1));
+    }
+
+    @Test
+    void shouldFitAKeepAliveWithManyPeersIntoTheSmallestMtu() {
+        final ChunkProtocol protocol = connectedProtocol(measurement -> {
+            measure(measurement.tier(Tier.CAPACITY, 1000, 0, 0, 0));
+            for (int peer = 1_000; peer > 0; peer--) {
+                measurement.peer(peer, 150, 500);
+            }
+        });
+
+        protocol.poll(nowNs);
+
+        final KeepAliveDecoder keepAlive = takeKeepAlive();
+        assertThat(DatagramSeal.FRAME_OFFSET + 8 + keepAlive.sbeDecodedLength()).isLessThanOrEqualTo(1_280 - 48);
+        assertThat(keepAlive.toString()).as("its own link").contains("(chunk=7|");
     }
 
     @Test

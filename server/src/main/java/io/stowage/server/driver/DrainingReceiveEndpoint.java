@@ -117,9 +117,7 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final UnsafeBuffer buffer,
             final int length,
             final InetSocketAddress source,
-            final int transportIndex) {
-        onDatagram(buffer, length, source, transportIndex);
-    }
+            final int transportIndex) {}
 
     @Override
     public void receiveHook(final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {

@@ -19,7 +19,7 @@ import org.agrona.DirectBuffer;
 public final class EnvelopeLayout {
     static final int HEADER_LENGTH = 16;
     /** The bytes that encryption adds to a datagram, and the length of the shortest one. */
-    static final int OVERHEAD = HEADER_LENGTH + Aead.TAG_LENGTH;
+    public static final int OVERHEAD = HEADER_LENGTH + Aead.TAG_LENGTH;
 
     static final int COOKIE_LENGTH = 16;
     static final int RETRY_LENGTH = HEADER_LENGTH + COOKIE_LENGTH;

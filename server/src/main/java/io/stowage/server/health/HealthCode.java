@@ -21,6 +21,10 @@ public enum HealthCode {
             "The disk of the server, or of any member, has less than `journal.min-free-bytes` free. A standalone server refuses all commands and loses nothing; a member stops when its disk is full.",
             "free space on that disk, but delete nothing in the data directory: a server or member resumes automatically. In a cluster, check the disks of all members",
             Level.ERROR),
+    LARGE_PACKETS_LOST(
+            "A member answers the leader's small packets, but none of its last 16 full-size ones. It cannot receive large commands.",
+            "raise the path's MTU or let IP fragments pass; for a cluster created by 0.5 or earlier, see 'MTU' in docs/operating/cluster.md",
+            Level.WARN),
     MEMBER_DISK_SLOW(
             "Flushes on a member's disk have taken 250 ms or more, or have failed, for about 6 s. Commands wait for that disk while the member leads or is needed for a majority.",
             "check that disk for errors, throttling and other load; 'stowage cluster status' shows the flush latency of each member",

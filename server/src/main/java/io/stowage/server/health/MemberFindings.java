@@ -40,6 +40,11 @@ final class MemberFindings {
                 HealthCode.CERTIFICATE_NAME_MISMATCH,
                 " with a certificate that lacks the member's host name",
                 concerns(seen, MemberStatus::certificateLacksName, each -> ""));
+        final List<Concern> paths = seen.faults().stream()
+                .filter(fault -> fault.kind() == TroubleKind.LARGE_PACKETS_LOST)
+                .map(fault -> new Concern("member", fault.subject(), "", "needs an MTU of " + fault.expected()))
+                .toList();
+        addIfAny(findings, HealthCode.LARGE_PACKETS_LOST, " on a path that loses large packets", paths);
         final long lossMs = seen.memberStatus().stream()
                 .mapToLong(MemberStatus::possibleLossMs)
                 .max()

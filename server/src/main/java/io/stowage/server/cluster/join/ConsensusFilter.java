@@ -7,6 +7,8 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import io.stowage.client.OwnDriver;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -44,10 +46,13 @@ final class ConsensusFilter implements DatagramFilter {
     private final MemberNameResolver names;
     private final TermGuard terms;
     private final MemberEncryption encryption;
-    private final UnsafeBuffer outgoing = new UnsafeBuffer();
+    private final SetupFlyweight outgoing = new SetupFlyweight();
 
     /** For each member ID, the process that has been sending queries for the longest time without interruption. */
     private final Map<Integer, Sender> senders = new ConcurrentHashMap<>();
+
+    /** The longest datagram of any stream that this member has sent. Old recordings keep their own limit. */
+    volatile int mtuLength = OwnDriver.MTU_LENGTH;
 
     private volatile boolean requiresTag;
 
@@ -109,7 +114,10 @@ final class ConsensusFilter implements DatagramFilter {
         if (datagram.remaining() < HEADER) {
             return;
         }
-        outgoing.wrap(datagram, datagram.position(), HEADER);
+        outgoing.wrap(datagram, datagram.position(), datagram.remaining());
+        if (outgoing.headerType() == HeaderFlyweight.HDR_TYPE_SETUP && outgoing.mtuLength() > mtuLength) {
+            mtuLength = outgoing.mtuLength();
+        }
         if (FrameDescriptor.frameType(outgoing, 0) == HeaderFlyweight.HDR_TYPE_DATA
                 && isBetweenMembers(
                         outgoing.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN))) {

@@ -122,7 +122,7 @@ final class MembershipWatch implements AutoCloseable {
     private void check() {
         try {
             filter.onFeatureLevel(member.featureLevel());
-            probe.queryAll(own.get());
+            probe.queryAll(own.get(), filter.mtuLength);
             encryption.check();
             final JoinRules rules = rules();
             hasAllVoters = rules.hasAllVoters();

@@ -27,11 +27,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Queries the other members for their state, and keeps the last reply of each. One thread queries; any thread may read.
  */
 final class PeerProbe implements AutoCloseable {
+    private static final int LOST_PROBES = 16;
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final int self;
@@ -39,6 +41,7 @@ final class PeerProbe implements AutoCloseable {
     private final MemberNameResolver names;
     private final MemberEncryption encryption;
     private final Map<InetSocketAddress, Initiator> initiators = new HashMap<>();
+    private final Map<Integer, Integer> lostProbes = new HashMap<>();
     private final long maxAgeNs;
     private final DatagramSocket socket;
     private final byte[] received = new byte[PeerMessage.MAX_LENGTH];
@@ -69,8 +72,8 @@ final class PeerProbe implements AutoCloseable {
         socket = new DatagramSocket(0, names.address(self));
     }
 
-    /** Sends each member a query, and waits briefly for the replies. Late ones are read in the next round. */
-    void queryAll(final PeerState own) throws IOException {
+    /** Sends each member a query and a copy padded to {@code mtuLength}, whose token is even, and waits briefly for the replies. Late ones are read in the next round. */
+    void queryAll(final PeerState own, final int mtuLength) throws IOException {
         final List<InetSocketAddress> addresses = new ArrayList<>();
         for (final MemberEndpoints.Member member : others.members()) {
             final InetAddress address = names.address(member.id());
@@ -79,15 +82,19 @@ final class PeerProbe implements AutoCloseable {
             }
         }
         final long startNs = System.nanoTime();
-        final long token = startNs + tokenOffset;
+        final long token = (startNs + tokenOffset - 1) | 1;
         final byte[] query =
                 new PeerMessage(false, token, own, names.list(), "").encode().array();
+        final ByteBuffer copy = new PeerMessage(false, token - 1, own, names.list(), "").encode();
+        final ByteBuffer padded = ByteBuffer.allocate(Math.clamp(mtuLength, copy.limit(), received.length));
+        padded.put(copy);
         final Set<Integer> answered = new HashSet<>();
         int awaited = 0;
         initiators.keySet().retainAll(addresses);
         for (final InetSocketAddress address : addresses) {
             final Initiator initiator =
                     initiators.computeIfAbsent(address, first -> new Initiator(encryption, first, false, this::send));
+            initiator.send(padded.clear());
             awaited += initiator.send(ByteBuffer.wrap(query)) ? 1 : 0;
         }
         socket.setSoTimeout((int) TimeUnit.NANOSECONDS.toMillis(ROUND_NS));
@@ -99,9 +106,23 @@ final class PeerProbe implements AutoCloseable {
                     && others.indexOf(reply.state().member()) >= 0) {
                 replies.merge(
                         reply.state().member(), reply, (old, next) -> next.token() - old.token() > 0 ? next : old);
+                checkPath(reply.state().member(), reply.token() % 2 == 0, padded.capacity());
                 // A query is repeated after a handshake, so a member may reply twice.
                 awaited -= reply.token() == token && answered.add(reply.state().member()) ? 1 : 0;
             }
+        }
+    }
+
+    private void checkPath(final int member, final boolean isPadded, final int length) {
+        if (isPadded) {
+            lostProbes.remove(member);
+            names.neededMtus.remove(member);
+        } else if (lostProbes.merge(member, 1, Integer::sum) == LOST_PROBES + 1) {
+            final int headerLength = address().getAddress().length == Integer.BYTES ? 28 : 48;
+            final int mtu = headerLength + length + (encryption.isEnabled() ? EnvelopeLayout.OVERHEAD : 0);
+            names.neededMtus.put(member, mtu);
+            LoggerFactory.getLogger(PeerProbe.class)
+                    .warn("the path to member {} loses large packets: it needs an MTU of {}", member, mtu);
         }
     }
 

@@ -69,7 +69,7 @@ public final class StagedCopy {
                 0);
         try (PeerProbe probe = new PeerProbe(members, member, names, encryption, TimeUnit.MINUTES.toNanos(1))) {
             for (int round = 0; round < QUERY_ROUNDS && probe.current().size() < members.size() - 1; round++) {
-                probe.queryAll(own);
+                probe.queryAll(own, 0);
             }
             // Members of earlier releases do not reply, and have no identity beyond the UUID.
             final List<PeerState> peers = probe.current();

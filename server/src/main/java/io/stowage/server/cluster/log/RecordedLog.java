@@ -6,6 +6,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
+import io.stowage.client.OwnDriver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -90,6 +91,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
             final long timeoutNs,
             final CredentialsSupplier credentials) {
         return AeronArchive.connect(new AeronArchive.Context()
+                .controlMtuLength(OwnDriver.MTU_LENGTH)
                 .aeronDirectoryName(aeronDirectoryName)
                 .controlRequestChannel("aeron:udp?endpoint=" + archiveEndpoint)
                 .controlResponseChannel("aeron:udp?endpoint=" + host + ":0")

@@ -6,6 +6,7 @@ import io.stowage.server.cluster.MemberEndpoints;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class MemberNameResolver implements NameResolverAgent {
     /** How long a running member waits for a lookup. It is well below any election timeout. */
     private static final long RUNNING_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** For each member whose address does not receive large packets, the MTU that its path needs. */
+    public final Map<Integer, Integer> neededMtus = new ConcurrentHashMap<>();
 
     private final MemberEndpoints members;
     private volatile long lookupTimeoutNs = Long.MAX_VALUE;

@@ -51,6 +51,7 @@ final class MemberCoordinator {
         engine.troublesOfHost(faults -> {
             credentials.addTo(faults);
             host.status().storage.damagedMembers.get().forEach(id -> faults.add(TroubleKind.STORAGE_DAMAGED, id));
+            host.names().neededMtus.forEach((id, mtu) -> faults.add(TroubleKind.LARGE_PACKETS_LOST, id).expected = mtu);
         });
         engine.memberStatusOfHost(host.statuses()::writeTo);
         this.moves = new MemberMoves(ctx, host.names(), engine, replies);

@@ -9,6 +9,7 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.stowage.client.OwnDriver;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.ClusterMemberContext;
@@ -67,6 +68,9 @@ final class AeronContexts {
     /** How often a member without a leader sends its log position; one that misses it waits for the next. */
     private static final long ELECTION_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
+    /** A snapshot is sent to other machines in the frames that it was recorded with. */
+    private static final String SNAPSHOT_CHANNEL = "aeron:ipc?alias=snapshot|mtu=" + OwnDriver.MTU_LENGTH;
+
     private static final String MARK_DIRECTORY = "marks";
 
     private final ClusterMemberContext ctx;
@@ -121,6 +125,7 @@ final class AeronContexts {
                         () -> archiveAccess.authenticator(ctx.clusterId(), ctx.rulesHash(), ctx.sessions()))
                 .authorisationServiceSupplier(() -> archiveAccess)
                 .archiveClientContext(new AeronArchive.Context()
+                        .controlMtuLength(OwnDriver.MTU_LENGTH)
                         .errorHandler(errors)
                         .credentialsSupplier(new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions())))
                 .replicationChannel("aeron:udp?endpoint=" + me.host() + ":0")
@@ -145,6 +150,7 @@ final class AeronContexts {
                 .markFileDir(markFiles())
                 .archiveContext(ownArchive().controlResponseStreamId(SERVICE_ARCHIVE_STREAM))
                 .clusteredService(service)
+                .snapshotChannel(SNAPSHOT_CHANNEL)
                 .isRespondingService(false)
                 .appVersion(RULES_VERSION)
                 .idleStrategySupplier(idle.of(service));
@@ -162,6 +168,7 @@ final class AeronContexts {
                 .clusterMemberId(ctx.memberId())
                 .clusterMembers(ctx.members().clusterMembers())
                 .ingressChannel("aeron:udp")
+                .snapshotChannel(SNAPSHOT_CHANNEL)
                 .egressChannel("aeron:udp?term-length=64k")
                 .consensusChannel("aeron:udp?term-length=128k")
                 .logChannel("aeron:udp?term-length=" + ctx.log().termLength() + logWindow())

@@ -17,13 +17,18 @@ import io.stowage.server.config.EncryptionMode;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.snapshot.StorageStatus;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ConsensusFilterTest {
     private static final MemberEndpoints MEMBERS =
@@ -55,6 +60,58 @@ class ConsensusFilterTest {
                 .isFalse();
         assertThat(filter.accepts(PORT, frame(BackupQueryDecoder.TEMPLATE_ID), LENGTH))
                 .isTrue();
+    }
+
+    @Test
+    @Timeout(120)
+    void shouldReportAPathWhileItLosesLargeQueries() throws IOException {
+        final AtomicInteger limit = new AtomicInteger(1_200);
+        try (DatagramSocket peer = new DatagramSocket(0, InetAddress.ofLiteral("127.0.0.1"))) {
+            final int id = stateOf(OURS).get().member();
+            final MemberEndpoints members =
+                    MemberEndpoints.parse(id + "=127.0.0.1:" + (peer.getLocalPort() - 1) + ",2=127.0.0.1:5730");
+            final MemberNameResolver names = new MemberNameResolver(members, ListedHosts.NONE);
+            Thread.ofPlatform().daemon().start(() -> answer(peer, limit));
+            try (PeerProbe probe = new PeerProbe(
+                    members,
+                    2,
+                    names,
+                    MemberEncryption.ofMember(EncryptionMode.OFF, () -> Secrets.NONE, members, 2),
+                    Long.MAX_VALUE)) {
+                for (int i = 0; i < 40; i++) {
+                    probe.queryAll(stateOf(OURS).get(), 1_184);
+                }
+                assertThat(names.neededMtus).isEmpty();
+
+                for (int i = 0; i < 300 && names.neededMtus.isEmpty(); i++) {
+                    probe.queryAll(stateOf(OURS).get(), 1_408);
+                }
+                assertThat(names.neededMtus).isEqualTo(Map.of(id, 1_436));
+
+                limit.set(1_408);
+                for (int i = 0; i < 300 && !names.neededMtus.isEmpty(); i++) {
+                    probe.queryAll(stateOf(OURS).get(), 1_408);
+                }
+                assertThat(names.neededMtus).isEmpty();
+            }
+        }
+    }
+
+    private void answer(final DatagramSocket socket, final AtomicInteger limit) {
+        try {
+            while (true) {
+                final DatagramPacket packet = new DatagramPacket(new byte[2_000], 2_000);
+                socket.receive(packet);
+                final InetSocketAddress source = (InetSocketAddress) packet.getSocketAddress();
+                final ByteBuffer reply =
+                        filter.reply(PORT, new UnsafeBuffer(packet.getData()), packet.getLength(), source);
+                if (reply != null && packet.getLength() <= limit.get()) {
+                    socket.send(new DatagramPacket(reply.array(), reply.arrayOffset(), reply.limit(), source));
+                }
+            }
+        } catch (final IOException closed) {
+            // The test has ended.
+        }
     }
 
     @Test
