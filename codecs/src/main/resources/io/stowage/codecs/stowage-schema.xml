@@ -235,6 +235,7 @@
       <validValue name="CALLS_FAILING" sinceVersion="5" description="An extent manager's calls to its table, its daemons or a listener keep failing or hang. Expected: the ApplicationCall; found: its extent or chunk">20</validValue>
       <validValue name="POLICY_NOT_APPLIED" sinceVersion="5" description="An extent manager cannot apply the policies of some extents. Expected: the PolicyObstacle; found: how many extents">21</validValue>
       <validValue name="LARGE_PACKETS_LOST" sinceVersion="6" description="The path from the responding member to another loses large packets. Subject: the other member id; expected: the MTU that it needs">70</validValue>
+      <validValue name="LIMIT_NEAR" sinceVersion="6" description="At least 80 % of a table limit is in use. Expected: the limit; found: the rows in use; text: the setting">60</validValue>
       <validValue name="DISK_FAULT" sinceVersion="6" description="A daemon cannot use or check the directory at this ip and port. Expected: the DiskFault; found: its chunk, or 0; subject: arbitrary">50</validValue>
       <validValue name="TABLE_REFUSED" sinceVersion="6" description="An extent manager's table was refused; see the reason. Expected: the recorded table version, or 0; found: the claimed one">40</validValue>
       <validValue name="SHARDS_DIFFER" sinceVersion="6" description="Too few shards of some extents share a generation; found: how many extents, expected: a chunk">41</validValue>
@@ -490,6 +491,18 @@
     <composite name="IpAddress" description="An IPv6 address, or an IPv4 address mapped into ::ffff:0:0/96 (16 bytes)">
       <type name="high" primitiveType="int64" description="First 8 bytes in network order, as a number"/>
       <type name="low" primitiveType="int64" description="Last 8 bytes in network order, as a number"/>
+    </composite>
+    <composite name="LimitValues" description="The settings that decide which commands are refused; all zero: not given (40 bytes)">
+      <type name="nodes" primitiveType="int32" description="limits.nodes"/>
+      <type name="domains" primitiveType="int32" description="limits.domains"/>
+      <type name="pools" primitiveType="int32" description="limits.pools"/>
+      <type name="chunks" primitiveType="int32" description="limits.chunks"/>
+      <type name="extentManagers" primitiveType="int32" description="limits.extent-managers"/>
+      <type name="spaceRows" primitiveType="int32" description="limits.space-rows"/>
+      <type name="stagedRows" primitiveType="int32" description="limits.staged-rows"/>
+      <type name="reservationRows" primitiveType="int32" description="limits.reservation-rows"/>
+      <type name="maxCommandBytes" primitiveType="int32" description="server.max-command-bytes"/>
+      <type name="operatorMayActForOthers" primitiveType="int32" description="session.operator-may-act-for-others: 1 or 0"/>
     </composite>
     <composite name="Funnel" description="How many chunks were left after each filter of a placement (32 bytes)">
       <type name="registered" primitiveType="uint32" description="Chunks known"/>
@@ -1085,6 +1098,7 @@
     <field name="rulesHash" id="5" type="int64" description="Hash over the settings of the member that must be the same on all"/>
     <field name="member" id="4" type="uint32" description="Member whose state it is"/>
     <field name="level" id="6" type="uint16" presence="optional" sinceVersion="2" description="Newest feature level that the member agrees to; not sent: 1"/>
+    <field name="limits" id="7" type="LimitValues" sinceVersion="6" description="Limits that the member is configured with"/>
   </sbe:message>
 
   <sbe:message name="MemberControl" id="141" description="An instruction to a member of a cluster">
@@ -1093,10 +1107,11 @@
     <field name="action" id="3" type="MemberAction" description="The action to perform"/>
   </sbe:message>
 
-  <sbe:message name="RaiseMembers" id="142" sinceVersion="2" description="Raises the feature level, once every member has agreed to it">
+  <sbe:message name="RaiseMembers" id="142" sinceVersion="2" description="Raises the feature level or the limits, once every member has agreed">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="release" id="2" type="uint32" description="First version that supports the level: major x 65,536 + minor"/>
     <field name="level" id="3" type="uint16" description="Feature level from here on"/>
+    <field name="limits" id="4" type="LimitValues" sinceVersion="6" description="Limits from here on, from feature level 6"/>
   </sbe:message>
 
   <sbe:message name="ChunkFrames" id="143" sinceVersion="2" description="A batch of frames that chunks sent to the leader in datagrams. Each is processed as if its session had sent it">
@@ -2108,11 +2123,13 @@
     <field name="credential" id="9" type="CredentialKind" sinceVersion="5" description="How the client authenticated"/>
     <field name="name" id="10" type="Name" sinceVersion="5" description="Name in the certificate of a TLS client, for the audit trail"/>
     <field name="address" id="11" type="Name" sinceVersion="5" description="IP address of a TLS client, for the audit trail"/>
+    <field name="limits" id="12" type="LimitValues" sinceVersion="6" description="If given in the first session of a cluster, it starts with these limits, at feature level 6"/>
   </sbe:message>
 
-  <sbe:message name="RaiseLevel" id="405" sinceVersion="2" description="Later log entries are processed at a higher feature level">
+  <sbe:message name="RaiseLevel" id="405" sinceVersion="2" description="Later log entries are processed at a higher feature level, or with other limits">
     <field name="release" id="1" type="uint32" description="First version that supports the level: major x 65,536 + minor"/>
     <field name="level" id="2" type="uint16" description="Feature level"/>
+    <field name="limits" id="3" type="LimitValues" sinceVersion="6" description="Limits from here on, from feature level 6"/>
   </sbe:message>
 
   <sbe:message name="ChunksHeard" id="406" sinceVersion="2" description="Chunks that sent keepalives with no changes since the previous ChunksHeard entry">

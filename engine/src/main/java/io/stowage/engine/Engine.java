@@ -21,6 +21,7 @@ import io.stowage.engine.snapshot.SnapshotLoader;
 import io.stowage.engine.snapshot.SnapshotTaker;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.HostText;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Tables;
@@ -36,12 +37,14 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongLongConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The deterministic state machine: the same log always produces the same state and replies, on any host.
  *
  * <p>It is single-threaded, and delivers replies on the calling thread before the call returns. Bad input gets a result
- * code and changes nothing. Applying an entry throws only {@link InvariantViolation} or {@link UnknownLevelException},
+ * code and changes nothing. Applying an entry throws only {@link InvariantViolation}, {@link UnknownLevelException},
+ * or {@code TooManyRowsException} if the log outgrows this engine's capacity,
  * after which the engine must not be used. It does not allocate in the steady state.
  */
 public final class Engine implements AutoCloseable {
@@ -243,6 +246,22 @@ public final class Engine implements AutoCloseable {
     /** Returns the current feature level, a {@link FeatureLevel} constant. */
     public int level() {
         return tables.cluster.level();
+    }
+
+    /** Returns the table limits in effect, which may differ from the capacity that this engine was created with. */
+    public Limits limits() {
+        return tables.effectiveLimits();
+    }
+
+    /** Returns the limits that the log has set, or null, as below feature level 6. */
+    public @Nullable LoggedLimits loggedLimits() {
+        return tables.loggedLimits.get();
+    }
+
+    /** Sets the limits that apply until the log sets any or, with {@code overridesLog}, instead of those too. */
+    public Engine assumeLimits(final Limits limits, final boolean overridesLog) {
+        tables.assumeLimits(limits, overridesLog);
+        return this;
     }
 
     /** Returns the high 64 bits of the cluster's UUID. */

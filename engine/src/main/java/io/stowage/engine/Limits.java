@@ -1,5 +1,7 @@
 package io.stowage.engine;
 
+import java.util.function.IntBinaryOperator;
+
 /**
  * The capacities of the engine's tables. They determine the memory mapped at startup. A command that would exceed
  * one is refused with {@code BUSY / LIMIT_REACHED} and the limit.
@@ -78,6 +80,28 @@ public record Limits(
     /** Returns a copy with a different maximum number of extent managers. */
     public Limits withExtentManagers(final int count) {
         return new Limits(nodes, domains, pools, chunks, count, spaceRows, stagedRows, reservationRows);
+    }
+
+    /** Returns the lower value of each limit. */
+    public Limits min(final Limits other) {
+        return combine(other, Math::min);
+    }
+
+    /** Returns the higher value of each limit. */
+    public Limits max(final Limits other) {
+        return combine(other, Math::max);
+    }
+
+    private Limits combine(final Limits other, final IntBinaryOperator pick) {
+        return new Limits(
+                pick.applyAsInt(nodes, other.nodes),
+                pick.applyAsInt(domains, other.domains),
+                pick.applyAsInt(pools, other.pools),
+                pick.applyAsInt(chunks, other.chunks),
+                pick.applyAsInt(extentManagers, other.extentManagers),
+                pick.applyAsInt(spaceRows, other.spaceRows),
+                pick.applyAsInt(stagedRows, other.stagedRows),
+                pick.applyAsInt(reservationRows, other.reservationRows));
     }
 
     private static void require(final String name, final int value, final int maximum) {

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.ResultCode;
 import io.stowage.engine.EngineFixture.Row;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
@@ -46,6 +50,65 @@ class DeterminismTest {
                 assertThat(fromSnapshot.commands()).isEqualTo(fixture.engine.commands());
             }
         }
+    }
+
+    /** The original engine's capacity equals its limits, and the history reaches the one that is low. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
+    void shouldNotDependOnTheCapacity(final int low) {
+        final int[] values = {100, 100, 100, 10, 1_000, 1_000, 1_000};
+        values[low] = low == 1 ? 4 : 2;
+        final Limits tight = new Limits(values[0], values[1], 4, values[2], values[3], values[4], values[5], values[6]);
+        try (EngineFixture fixture = new EngineFixture(tight);
+                Engine larger = new Engine(Limits.small());
+                Engine loaded = new Engine(Limits.small())) {
+            fixture.logLimits(tight);
+            final ExpandableArrayBuffer early = new ExpandableArrayBuffer();
+            final int length = takeSnapshot(fixture.engine, early);
+            loaded.load(early, 0, length);
+            final List<EngineFixture.Row> rows = new ArrayList<>();
+            for (int i = 1; i <= 6; i++) {
+                if (fixture.registerChunk("10.0.0." + i, 10_201) == ResultCode.OK && low > 2) {
+                    rows.add(new EngineFixture.Row(
+                            fixture.healthyChunk(i, 100 * EngineFixture.GIB),
+                            Provision.THICK,
+                            1,
+                            EngineFixture.EXTENT));
+                }
+                fixture.connectEm(i, 1);
+                fixture.report(i, 1, rows.toArray(EngineFixture.Row[]::new));
+                fixture.reserve(i, 1, Provision.THICK, 1, 3);
+            }
+
+            for (final Engine other : List.of(larger, loaded)) {
+                EngineFixture.replay(fixture.log, other);
+
+                assertThat(snapshotOf(other)).isEqualTo(snapshotOf(fixture.engine));
+            }
+            try (Engine unlimited = new Engine(Limits.small()).assumeLimits(Limits.small(), true)) {
+                EngineFixture.replay(fixture.log, unlimited);
+                assertThat(unlimited.stateHash()).isNotEqualTo(fixture.engine.stateHash());
+            }
+        }
+    }
+
+    @Test
+    void shouldStopAReplayThatOutgrowsTheCapacity() {
+        try (EngineFixture fixture = new EngineFixture();
+                Engine smaller = new Engine(Limits.small().withExtentManagers(1))) {
+            fixture.logLimits(Limits.small());
+            fixture.connectEm(1, 1);
+            fixture.connectEm(2, 1);
+
+            assertThatThrownBy(() -> EngineFixture.replay(fixture.log, smaller))
+                    .hasMessageContaining("extentManagers needs up to 32 rows");
+        }
+    }
+
+    private static byte[] snapshotOf(final Engine engine) {
+        final ExpandableArrayBuffer snapshot = new ExpandableArrayBuffer();
+        final int length = takeSnapshot(engine, snapshot);
+        return Arrays.copyOf(snapshot.byteArray(), length);
     }
 
     @Test

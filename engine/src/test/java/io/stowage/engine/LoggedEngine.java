@@ -1,9 +1,11 @@
 package io.stowage.engine;
 
 import io.stowage.codecs.*;
+import io.stowage.codecs.wire.Blank;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LoggedLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -151,14 +153,24 @@ class LoggedEngine implements AutoCloseable, LocalEngine.Observer {
         local.tick(ms);
     }
 
+    /** Logs the entry without limits, as released versions did, because the golden snapshots contain log positions. */
     void raiseLevel(final int level) {
-        apply(
-                0,
-                buffer -> new RaiseLevelEncoder()
-                        .wrapAndApplyHeader(buffer, 0, headerEncoder)
-                        .release(1 << Short.SIZE)
-                        .level(level)
-                        .encodedLength());
+        apply(0, buffer -> {
+            Blank.message(new RaiseLevelEncoder(), buffer, headerEncoder)
+                    .release(1 << Short.SIZE)
+                    .level(level);
+            headerEncoder.version(2).blockLength(RaiseLevelEncoder.limitsEncodingOffset());
+            return RaiseLevelEncoder.limitsEncodingOffset();
+        });
+    }
+
+    void logLimits(final Limits limits) {
+        apply(0, buffer -> {
+            final RaiseLevelEncoder raise = Blank.message(new RaiseLevelEncoder(), buffer, headerEncoder);
+            new LoggedLimits(limits, 4_096, true)
+                    .encode(raise.level(FeatureLevel.NEWEST).limits());
+            return raise.encodedLength();
+        });
     }
 
     void sessionClosed(final long session) {

@@ -26,7 +26,8 @@ class PackagesTest {
 
     /** The packages that may modify each table, besides {@code state} and the root package, which loads snapshots. */
     private static final Map<String, List<String>> WRITERS = Map.ofEntries(
-            Map.entry("Tables", List.of("snapshot")),
+            Map.entry("Tables", List.of("snapshot", "cluster")),
+            Map.entry("LimitsTable", List.of("cluster")),
             Map.entry("ClusterTable", List.of("cluster", "topology", "chunk", "space", "placement", "slots")),
             Map.entry("ConfigTable", List.of("cluster")),
             Map.entry("MemberListTable", List.of("cluster")),

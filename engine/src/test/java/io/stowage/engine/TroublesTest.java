@@ -208,4 +208,17 @@ class TroublesTest {
         }
         return rows;
     }
+
+    @Test
+    void shouldListALimitFromFourFifthsUntilItIsRaised() {
+        fixture.logLimits(Limits.small().withExtentManagers(10));
+        for (int em = 101; fixture.status().ems() < 8; em++) {
+            assertThat(faults()).isEmpty();
+            fixture.connectEm(em, 1);
+        }
+        assertThat(faults()).containsExactly("LIMIT_NEAR 0 NONE 8 limits.extent-managers");
+
+        fixture.logLimits(Limits.small());
+        assertThat(faults()).isEmpty();
+    }
 }

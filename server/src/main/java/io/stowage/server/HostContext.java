@@ -1,6 +1,7 @@
 package io.stowage.server;
 
 import io.stowage.engine.Limits;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
@@ -100,6 +101,11 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
 
     public Limits limits() {
         return config.limits();
+    }
+
+    /** Returns this host's own values of the settings that the log records. */
+    public LoggedLimits configuredLimits() {
+        return new LoggedLimits(limits(), maxCommandBytes(), sessions().operatorMayActForOthers());
     }
 
     public C maxCommandBytes(final int value) {

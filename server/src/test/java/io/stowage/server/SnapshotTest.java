@@ -7,9 +7,9 @@ import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.faults.Sometimes;
-import io.stowage.server.host.LimitsFile;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
+import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.SnapshotException;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotMaker;
@@ -101,6 +101,17 @@ class SnapshotTest {
         assertThatThrownBy(() -> new SnapshotMaker(directory, few).make(ReplayProgress.NONE))
                 .isInstanceOf(SnapshotException.class);
         assertThat(serve(TestServers.context(directory), 0).commands()).isGreaterThan(first.commands());
+    }
+
+    @Test
+    void shouldRecordEachChangeOfLimitsInTheJournal() {
+        for (final Limits limits : List.of(withNodes(2), withNodes(3))) {
+            serve(TestServers.context(directory).limits(limits), 1);
+            try (Engine replayed = new Engine(Limits.small())) {
+                JournalReplay.run(directory, replayed);
+                assertThat(replayed.limits()).isEqualTo(limits);
+            }
+        }
     }
 
     /** New limits need to cover only the actual state, not the old limits. */

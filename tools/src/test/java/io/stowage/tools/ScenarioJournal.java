@@ -55,7 +55,11 @@ final class ScenarioJournal {
                 final RaiseLevelEncoder raise =
                         new RaiseLevelEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
                 raise.release(0).level(FeatureLevel.NEWEST);
-                target.append(frame, MessageHeaderEncoder.ENCODED_LENGTH + raise.encodedLength());
+                new MessageHeaderEncoder()
+                        .wrap(frame, 0)
+                        .version(2)
+                        .blockLength(RaiseLevelEncoder.limitsEncodingOffset());
+                target.append(frame, MessageHeaderEncoder.ENCODED_LENGTH + RaiseLevelEncoder.limitsEncodingOffset());
             }
             new ScenarioRunner(target).run(new StringReader(scenario), new PrintWriter(out));
             final List<LogEntry> entries = List.copyOf(target.log().entries());

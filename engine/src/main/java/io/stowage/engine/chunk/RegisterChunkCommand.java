@@ -173,7 +173,7 @@ public final class RegisterChunkCommand {
             return;
         }
         if (chunks.isFull()) {
-            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, chunks.capacity(), chunks.count());
+            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, chunks.limit(), chunks.count());
             return;
         }
         final int node = nodeOf(command, knownNode);
@@ -199,7 +199,7 @@ public final class RegisterChunkCommand {
                         registerChunk.ip().high(), registerChunk.ip().low())
                 : known;
         if (node == RowTable.NONE) {
-            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, nodes.capacity(), nodes.count());
+            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, nodes.limit(), nodes.count());
         }
         return node;
     }

@@ -14,6 +14,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
@@ -22,6 +23,7 @@ import io.stowage.engine.state.UnknownLevelException;
 
 /** Handles cluster-wide commands: initialization, feature level, licence and settings. */
 public final class ClusterCommands {
+    private final Tables tables;
     private final ClusterTable cluster;
     private final ConfigTable config;
     private final SafetyVersion safety;
@@ -36,6 +38,7 @@ public final class ClusterCommands {
     private final RaiseChunkIdsDecoder raiseChunkIds = new RaiseChunkIdsDecoder();
 
     public ClusterCommands(final Tables tables, final CandidateIndex candidates, final Replies replies) {
+        this.tables = tables;
         cluster = tables.cluster;
         config = tables.config;
         safety = tables.safety;
@@ -54,7 +57,7 @@ public final class ClusterCommands {
     }
 
     /**
-     * Raises the feature level for all later entries. A level that is not above the current one is ignored.
+     * Raises the feature level and sets any given limits for all later entries. A lower level is ignored.
      *
      * @throws UnknownLevelException if this build does not support the level.
      */
@@ -67,6 +70,11 @@ public final class ClusterCommands {
         if (level > cluster.level()) {
             cluster.level(level);
             config.level(level);
+        }
+        final LoggedLimits logged = LoggedLimits.decode(raiseLevel.limits(), raiseLevel.limit());
+        if (logged != null && cluster.level() >= FeatureLevel.TABLE_IDENTITY) {
+            tables.loggedLimits.put(logged);
+            tables.enforceLimits();
         }
     }
 

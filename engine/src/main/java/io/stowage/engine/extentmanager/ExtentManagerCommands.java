@@ -143,7 +143,7 @@ public final class ExtentManagerCommands {
     /** Sends a refusal and returns false if a new extent manager does not fit, or a known one has been replaced. */
     private boolean mayConnect(final CommandContext command, final int em, final long incarnation) {
         if (em == RowTable.NONE && ems.isFull()) {
-            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, ems.capacity(), ems.count());
+            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, ems.limit(), ems.count());
             return false;
         }
         if (em != RowTable.NONE && incarnation < ems.incarnation(em)) {

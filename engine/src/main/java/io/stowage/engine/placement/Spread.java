@@ -148,8 +148,7 @@ final class Spread {
     private int keyOf(final int at, final int node) {
         return switch (at) {
             case TopologyOrder.NODE -> node;
-            case TopologyOrder.BRICK ->
-                nodes.brick(node) == RowTable.NONE ? nodes.capacity() + node : nodes.brick(node);
+            case TopologyOrder.BRICK -> nodes.brick(node) == RowTable.NONE ? nodes.limit() + node : nodes.brick(node);
             case TopologyOrder.RACK -> nodes.rack(node);
             default -> nodes.zone(node);
         };

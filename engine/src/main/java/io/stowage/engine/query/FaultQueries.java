@@ -17,6 +17,7 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.engine.table.RowTable;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /** Answers queries for the faults that are still active. */
@@ -33,6 +34,9 @@ final class FaultQueries {
     /** How long the refused table of an unregistered extent manager is listed. Its ID may have been a mistake. */
     private static final long REFUSED_UNREGISTERED_MS = 3_600_000;
 
+    private static final double NEAR_LIMIT = 0.8;
+
+    private final Tables tables;
     private final Replies replies;
     private final Troubles faults;
     private final ExampleExtents examples;
@@ -46,6 +50,7 @@ final class FaultQueries {
     private Consumer<Troubles> host = none -> {};
 
     FaultQueries(final Tables tables, final Replies replies) {
+        this.tables = tables;
         faults = tables.faults;
         examples = tables.examples;
         cluster = tables.cluster;
@@ -63,6 +68,7 @@ final class FaultQueries {
     void faults(final CommandContext query) {
         ofHost.clear();
         host.accept(ofHost);
+        addLimits();
         if (cluster.restoredAtMs() != 0) {
             addRestore(ofHost, query.timestampMs());
         }
@@ -107,6 +113,32 @@ final class FaultQueries {
             restore.expected = cluster.restoredAtMs();
             restore.found = outdated;
             restore.reason = restoreWait.awaited(nowMs) > 0 ? Reason.REPORTS_MISSING : Reason.NONE;
+        }
+    }
+
+    private void addLimits() {
+        int largestReport = 0;
+        for (int em = 0; em < ems.highWater(); em++) {
+            largestReport = Math.max(largestReport, ems.isUsed(em) ? ems.spaceRows(em) : 0);
+        }
+        addLimit("limits.nodes", nodes, nodes.count());
+        // A node is refused unless a new zone, rack and brick would fit.
+        addLimit("limits.domains", tables.domains, tables.domains.count() + 2);
+        addLimit("limits.pools", tables.pools, tables.pools.count());
+        addLimit("limits.chunks", chunks, chunks.count());
+        addLimit("limits.extent-managers", ems, ems.count());
+        addLimit("limits.space-rows", tables.spaceRows, tables.spaceRows.count());
+        // Reports take turns, so only the largest one must fit.
+        addLimit("limits.staged-rows", tables.stagedRows, largestReport);
+        addLimit("limits.reservation-rows", tables.reservations, tables.reservations.count());
+    }
+
+    private void addLimit(final String setting, final RowTable table, final int used) {
+        if (used >= NEAR_LIMIT * table.limit()) {
+            final Trouble fault = ofHost.add(TroubleKind.LIMIT_NEAR, 0);
+            fault.expected = table.limit();
+            fault.found = Math.min(used, table.limit());
+            System.arraycopy(setting.getBytes(StandardCharsets.US_ASCII), 0, fault.text, 0, setting.length());
         }
     }
 

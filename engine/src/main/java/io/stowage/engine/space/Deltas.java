@@ -44,8 +44,8 @@ public final class Deltas {
         for (int i = tried - 1; i >= 0; i--) {
             shift(rows.find(em, batch.chunk(i), batch.spaceClass(i)), batch, i, -1);
         }
-        if (batch.fault() == Reason.NONE && rows.count() + created > rows.capacity()) {
-            batch.fault(Reason.LIMIT_REACHED, rows.capacity(), rows.count());
+        if (batch.fault() == Reason.NONE && rows.count() + created > rows.limit()) {
+            batch.fault(Reason.LIMIT_REACHED, rows.limit(), rows.count());
         }
     }
 

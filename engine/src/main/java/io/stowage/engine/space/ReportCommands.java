@@ -172,7 +172,7 @@ public final class ReportCommands {
             return open.faultReason(em) == 0 && queue.ensureFreeRow(em, command.timestampMs());
         }
         if (staged.isFull()) {
-            open.fault(em, Reason.LIMIT_REACHED.value(), staged.capacity(), staged.count());
+            open.fault(em, Reason.LIMIT_REACHED.value(), staged.limit(), staged.count());
         }
         return !staged.isFull();
     }

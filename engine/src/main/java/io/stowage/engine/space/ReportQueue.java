@@ -57,11 +57,11 @@ final class ReportQueue {
                 last = other;
             }
         }
-        final boolean canNeverFit = last == em && open.rows(em) == staged.capacity();
+        final boolean canNeverFit = last == em && open.rows(em) == staged.limit();
         if (canNeverFit || isExpired(last, nowMs)) {
             open.queuePosition(last, 0);
         }
-        open.fault(last, Reason.LIMIT_REACHED.value(), staged.capacity(), staged.count());
+        open.fault(last, Reason.LIMIT_REACHED.value(), staged.limit(), staged.count());
         staged.discard(open, last);
         return last != em;
     }

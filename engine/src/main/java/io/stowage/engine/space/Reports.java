@@ -91,7 +91,7 @@ public final class Reports implements Reservations.DropListener {
                 created++;
             }
         }
-        return rows.count() + created <= rows.capacity();
+        return rows.count() + created <= rows.limit();
     }
 
     /**

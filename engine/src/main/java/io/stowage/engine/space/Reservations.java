@@ -33,7 +33,7 @@ public final class Reservations {
     }
 
     boolean hasRowsFor(final int more) {
-        return rows.count() + more <= rows.capacity();
+        return rows.count() + more <= rows.limit();
     }
 
     /**

@@ -64,8 +64,8 @@ public final class SpreadCommands {
         dropReport(em);
         ems.safety(em, Safety.REPORTS_SPREAD, true);
         final ReportSpreadDecoder.RowsDecoder rows = wrap(command).rows();
-        if (rows.count() > spread.capacity() - spread.count()) {
-            replies.send(command, ResultCode.PARTIAL, Reason.LIMIT_REACHED, spread.capacity(), spread.count());
+        if (rows.count() > spread.limit() - spread.count()) {
+            replies.send(command, ResultCode.PARTIAL, Reason.LIMIT_REACHED, spread.limit(), spread.count());
             return;
         }
         storeRows(em, rows);

@@ -107,6 +107,7 @@ public final class FeatureLevel {
      *   <li>Each extent manager's table is recorded, and an outdated, foreign or empty one is refused.
      *   <li>Unexplained segments block the removal of their chunk, and stop checks that cover it.
      *   <li>On request, a moved replica is read from its own chunk.
+     *   <li>The limits are in the log.
      * </ul>
      */
     public static final int TABLE_IDENTITY = 6;

@@ -39,12 +39,12 @@ public final class OpenReportTable extends RowTable {
         fill();
     }
 
-    /**
-     * Creates a row for every possible extent manager. This is also needed after loading a snapshot taken with a lower
-     * limit.
-     */
+    /** Keeps one row for each extent manager that the limit allows, so that snapshots do not depend on the capacity. */
     public void fill() {
-        while (!isFull()) {
+        while (count() > limit()) {
+            dropLast();
+        }
+        while (count() < Math.min(limit(), capacity())) {
             allocateRow();
         }
     }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Owns all tables of the engine. The state hash covers {@link #hashed}; the tables of partly received reports and of the audit trail are in
+ * Owns all tables of the engine. The state hash covers {@link #hashed}; the tables of partly received reports, the audit trail and the limits are in
  * snapshots but are not hashed.
  *
  * <p>Handlers copy the tables that they use into their own final fields, which saves one load on the hot path.
@@ -70,12 +70,17 @@ public final class Tables implements AutoCloseable {
     public final AuditClientTable auditClients;
     public final AuditTable auditChanges;
     public final AuditTable auditRefusals;
+    public final LimitsTable loggedLimits;
     public final SpaceLimits limits;
     public final ChunkLoads loads;
     public final List<RowTable> hashed;
     public final List<RowTable> all;
 
+    private Limits assumed;
+    private boolean ignoresLoggedLimits;
+
     public Tables(final Limits limit) {
+        assumed = limit;
         cluster = new ClusterTable(memory);
         config = new ConfigTable(memory);
         members = new MemberListTable(memory);
@@ -92,10 +97,7 @@ public final class Tables implements AutoCloseable {
         repositions = new RepositionTable(memory, limit.chunks() * REPOSITIONS_PER_CHUNK, limit.extentManagers());
         slotWaiters = new SlotWaiterTable(memory, limit.chunks());
         quotas = new QuotaTable(memory, limit.extentManagers() + limit.chunks() * QUOTAS_PER_CHUNK);
-        extentWidths = new ExtentWidthTable(
-                memory,
-                limit.extentManagers() * Math.min(limit.pools(), POOLS_PER_EXTENT_MANAGER) * SpaceClass.TIERS,
-                limit.pools());
+        extentWidths = new ExtentWidthTable(memory, widthRows(limit), limit.pools());
         steering = new SteeringTable(memory);
         plan = new PlanTable(memory, limit.chunks());
         nodeHealth = new NodeHealthTable(memory, limit.nodes());
@@ -113,6 +115,7 @@ public final class Tables implements AutoCloseable {
         auditClients = new AuditClientTable(memory);
         auditChanges = new AuditTable(memory, "auditChanges", AUDIT_CHANGE_ROWS);
         auditRefusals = new AuditTable(memory, "auditRefusals", AUDIT_REFUSAL_ROWS);
+        loggedLimits = new LimitsTable(memory);
         limits = new SpaceLimits(memory, config, chunkSpace);
         loads = new ChunkLoads(chunkSpace, plan);
         hashed = Stream.of(
@@ -140,8 +143,44 @@ public final class Tables implements AutoCloseable {
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(
-                        hashed.stream(), Stream.of(openReports, stagedRows, auditClients, auditChanges, auditRefusals))
+                        hashed.stream(),
+                        Stream.of(openReports, stagedRows, auditClients, auditChanges, auditRefusals, loggedLimits))
                 .toList();
+    }
+
+    private static int widthRows(final Limits limit) {
+        return limit.extentManagers() * Math.min(limit.pools(), POOLS_PER_EXTENT_MANAGER) * SpaceClass.TIERS;
+    }
+
+    public void assumeLimits(final Limits value, final boolean overridesLog) {
+        assumed = value;
+        ignoresLoggedLimits = overridesLog;
+        enforceLimits();
+    }
+
+    public Limits effectiveLimits() {
+        final LoggedLimits logged = loggedLimits.get();
+        return logged == null || ignoresLoggedLimits ? assumed : logged.tables();
+    }
+
+    /** Applies the effective limits to every table that can fill up. The others have one row for each row of these. */
+    public void enforceLimits() {
+        final Limits limit = effectiveLimits();
+        domains.limit(limit.domains());
+        nodes.limit(limit.nodes());
+        pools.limit(limit.pools());
+        chunks.limit(limit.chunks());
+        ems.limit(limit.extentManagers());
+        spaceRows.limit(limit.spaceRows());
+        stagedRows.limit(limit.stagedRows());
+        reservations.limit(limit.reservationRows());
+        repositions.limit(limit.chunks() * REPOSITIONS_PER_CHUNK);
+        quotas.limit(limit.extentManagers() + limit.chunks() * QUOTAS_PER_CHUNK);
+        extentWidths.limit(widthRows(limit));
+        spread.limit(widthRows(limit));
+
+        openReports.limit(limit.extentManagers());
+        openReports.fill();
     }
 
     /**
@@ -203,6 +242,7 @@ public final class Tables implements AutoCloseable {
         auditClients.copyFrom(other.auditClients);
         auditChanges.copyFrom(other.auditChanges);
         auditRefusals.copyFrom(other.auditRefusals);
+        loggedLimits.copyFrom(other.loggedLimits);
         openReports.wipe();
         stagedRows.wipe();
         rebuildIndexes();
@@ -224,7 +264,7 @@ public final class Tables implements AutoCloseable {
 
     /** Rebuilds all indexes and derived values after rows were loaded. */
     public void rebuildIndexes() {
-        openReports.fill();
+        enforceLimits();
         domains.rebuildIndex();
         nodes.rebuildIndex();
         pools.rebuildIndex();

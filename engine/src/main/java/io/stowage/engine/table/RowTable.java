@@ -39,6 +39,8 @@ public abstract class RowTable {
     private final int[] rowLengths;
     private final int stride;
     private final int capacity;
+    private int limit;
+    private int usableRows;
 
     /**
      * Allocates a table whose rows have the same length at all feature levels.
@@ -63,6 +65,7 @@ public abstract class RowTable {
         Invariant.check(stride % Long.BYTES == 0, "the stride of a table is a multiple of 8");
         this.name = name;
         this.capacity = capacity;
+        limit(capacity);
         this.buffer = memory.allocate(HEADER_LENGTH + (long) stride * capacity);
     }
 
@@ -71,7 +74,18 @@ public abstract class RowTable {
         return name;
     }
 
-    /** Returns the maximum number of rows. */
+    /** Returns the number of rows beyond which commands are refused. */
+    public final int limit() {
+        return limit;
+    }
+
+    /** Sets the limit. If it exceeds the capacity, allocating a row beyond the capacity throws. */
+    public final void limit(final int rows) {
+        limit = rows;
+        usableRows = Math.min(rows, capacity);
+    }
+
+    /** Returns the number of rows that have memory. It may differ between members, so no decision may depend on it. */
     public final int capacity() {
         return capacity;
     }
@@ -88,7 +102,7 @@ public abstract class RowTable {
 
     /** Returns whether all rows are in use. */
     public final boolean isFull() {
-        return count() == capacity;
+        return count() >= limit;
     }
 
     /** Allocates a zeroed row and returns its index, or {@link #NONE} if the table is full. */
@@ -101,7 +115,10 @@ public abstract class RowTable {
             buffer.putInt(offset(row), 0);
         } else {
             row = buffer.getInt(HIGH_WATER_OFFSET);
-            if (row == capacity) {
+            if (row >= usableRows) {
+                if (row < limit) {
+                    throw new TooManyRowsException(name, limit, capacity);
+                }
                 return NONE;
             }
             buffer.putInt(HIGH_WATER_OFFSET, row + 1);

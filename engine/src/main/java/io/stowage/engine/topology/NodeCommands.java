@@ -172,7 +172,7 @@ public final class NodeCommands {
         }
         final int node = topology.create(ipHigh, ipLow, names);
         if (node == RowTable.NONE) {
-            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, nodes.capacity(), nodes.count());
+            replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, nodes.limit(), nodes.count());
             return;
         }
         nodes.placed(node);

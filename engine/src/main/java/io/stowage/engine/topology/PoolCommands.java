@@ -65,7 +65,7 @@ public final class PoolCommands {
                 return;
             }
             if (pools.isFull()) {
-                replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, pools.capacity(), pools.count());
+                replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, pools.limit(), pools.count());
                 return;
             }
             if (normalizesNames) {

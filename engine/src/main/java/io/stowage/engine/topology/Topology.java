@@ -84,7 +84,7 @@ public final class Topology {
 
     /** Returns whether the domain table has three free rows, enough for a new zone, rack and brick. */
     boolean hasRowsForLocation() {
-        return domains.count() + DomainTable.BRICK + 1 <= domains.capacity();
+        return domains.count() + DomainTable.BRICK + 1 <= domains.limit();
     }
 
     void place(final int node, final LocationNames names) {

@@ -17,6 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class AuditFrames {
     private static final int MAX_COMMAND_BYTES = 512;
 
+    /** The schema version in the headers. It is fixed, because members of all releases must derive the same bytes. */
+    private static final int VERSION = 5;
+
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[2 * MAX_COMMAND_BYTES]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final AuditClientEncoder client = new AuditClientEncoder();
@@ -45,6 +48,7 @@ public final class AuditFrames {
         origin.writeTo(client.wrapAndApplyHeader(buffer, 0, header)
                 .sessionId(sessionId)
                 .role(role));
+        header.version(VERSION);
         return MessageHeaderEncoder.ENCODED_LENGTH + client.encodedLength();
     }
 
@@ -61,6 +65,7 @@ public final class AuditFrames {
                 .reason(reason)
                 .result(result)
                 .frameCount(kept);
+        header.version(VERSION);
         buffer.putBytes(outcome.limit(), command, offset, kept);
         return outcome.limit() + kept;
     }

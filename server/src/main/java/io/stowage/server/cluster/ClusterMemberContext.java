@@ -1,6 +1,7 @@
 package io.stowage.server.cluster;
 
 import io.stowage.codecs.Role;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.HostContext;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.members.MemberListRules;
@@ -21,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The launch settings of a cluster member, which {@link ClusterMember#launch} validates and freezes.
  *
- * <p>{@link #limits}, {@link #maxCommandBytes} and {@code sessions().operatorMayActForOthers} determine which commands
- * are refused, and {@link #hashIntervalBytes} at which positions states are compared. They must be the same on all
- * members, and a member whose values differ from the majority's stops.
+ * <p>{@link #limits}, {@link #maxCommandBytes} and {@code sessions().operatorMayActForOthers} take effect
+ * through the log, once all members have them. {@link #hashIntervalBytes} must be the same on all members, and a
+ * member whose value differs from the majority's stops.
  */
 public final class ClusterMemberContext extends HostContext<ClusterMemberContext> {
     private final ElectionContext elections;
@@ -33,7 +34,6 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     private @Nullable Path firstState;
     private boolean isFirstStateCopy;
     private int memberId;
-    private long rulesHash;
 
     /** Creates a context with default settings. The directory, cluster ID and members must still be set. */
     public ClusterMemberContext() {
@@ -196,7 +196,17 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
 
     /** Returns the hash of the settings that must be the same on all members. */
     public long rulesHash() {
-        return rulesHash;
+        return hash(sharedSettings());
+    }
+
+    /** Returns that hash as it is below feature level 6, where it includes the limits. */
+    public long rulesHash(final LoggedLimits limits) {
+        return hash("limits=" + limits.tables() + " maxCommandBytes=" + limits.maxCommandBytes()
+                + " operatorMayActForOthers=" + limits.operatorMayActForOthers() + sharedSettings());
+    }
+
+    private String sharedSettings() {
+        return " hashIntervalBytes=" + hashIntervalBytes() + " members=" + MemberListRules.signature(members());
     }
 
     /** {@return whether the configuration enables the datagram listener for chunks} */
@@ -226,9 +236,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
                 !sessions().secrets().isEmpty() || members().areLoopback(),
                 "without secrets a member serves only this machine, but the members are " + members()
                         + ": give all of them the secrets that 'stowage init --members' writes");
-        rulesHash = hash("limits=" + limits() + " maxCommandBytes=" + maxCommandBytes() + " operatorMayActForOthers="
-                + sessions().operatorMayActForOthers() + " hashIntervalBytes=" + hashIntervalBytes() + " members="
-                + MemberListRules.signature(members()));
+
         return this;
     }
 

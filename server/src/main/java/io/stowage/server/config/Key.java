@@ -388,7 +388,7 @@ public enum Key {
     /** Holds text shared by the limit keys, because enum constants cannot use the enum's own static fields. */
     private static final class Limit {
         static final String NOTE =
-                " Memory is allocated as it is used; a journal is replayed with the limits it was written with.";
+                " Memory is allocated as it is used. In a cluster, it rises once all members have the higher value.";
 
         private Limit() {}
     }

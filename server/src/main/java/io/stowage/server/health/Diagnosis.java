@@ -55,6 +55,11 @@ public record Diagnosis(List<Finding> findings) {
         RestoreFindings.add(findings, seen);
         LicenceFindings.add(findings, seen);
         addFaults(findings, seen);
+        for (final TroubleRow limit : faults(seen, TroubleKind.LIMIT_NEAR).toList()) {
+            final String state = limit.found() < limit.expected() ? " is nearly reached: " : " is reached: ";
+            final String usage = Figures.count(limit.found()) + " of " + Figures.count(limit.expected());
+            findings.add(Finding.of(HealthCode.LIMIT_NEAR, limit.text() + state + usage, List.of()));
+        }
         AuthenticationFindings.addLockouts(findings, seen.faults());
         CredentialFindings.add(findings, seen.faults());
         RecoveryFindings.add(findings, seen);

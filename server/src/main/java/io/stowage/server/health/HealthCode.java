@@ -316,6 +316,10 @@ public enum HealthCode {
             "extend the licence in the service manager or with 'stowage licence set', or remove nodes and chunks that are no longer needed",
             Level.WARN),
 
+    LIMIT_NEAR(
+            "At least 80 % of a [table limit](../operating/checklist.md#table-limits) is in use. At the limit, commands that need another row are refused.",
+            "raise the setting in every server's stowage.conf, and restart them one at a time; a cluster needs feature level 6 for that",
+            Level.WARN),
     POOL_NEARLY_FULL(
             "A tier of a pool is 85 % full, measured against its usable space or, if it holds thin data, its thin limits.",
             "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows the effect of more disks. New nodes are fully usable only once 'stowage rebalance status' shows the pool as even",

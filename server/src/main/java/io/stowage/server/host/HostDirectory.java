@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *   journal.lock, journal.mark   owning process, cluster ID and feature level
  *   journal, snapshots           a server's state, or a member's local copy
  *   cluster, archive             a member's consensus state; the recorded log and its snapshots
- *   limits.conf                  the limits that the state was written with: {@link LimitsFile}
+ *   limits.conf                  the limits that the state was written with: {@code LimitsFile}
  *   given-away                   marks a state that was handed over to other servers
  *   member-number                the member's ID; outside the directories that are copied to other members
  *   cluster/diverged             marks a state that does not match the log; removed with its directory

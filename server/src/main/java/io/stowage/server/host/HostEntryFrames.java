@@ -14,6 +14,8 @@ import io.stowage.codecs.TickDecoder;
 import io.stowage.codecs.TickEncoder;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Limits;
+import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LoggedLimits;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -40,6 +42,7 @@ public final class HostEntryFrames {
     private static final int START_BLOCK_LENGTH = FirstBlock.length(ClusterStartDecoder.class);
     private static final int TICK_BLOCK_LENGTH = FirstBlock.length(TickDecoder.class);
     private static final int CLOSED_BLOCK_LENGTH = FirstBlock.length(SessionClosedDecoder.class);
+    private static final int LIMITS_BLOCK_LENGTH = FirstBlock.length(RaiseLevelDecoder.class, 6);
 
     /** The length in bytes of a {@code Tick}, the log entry that advances the engine's time. */
     public static final int TICK_LENGTH = HEADER_LENGTH + TICK_BLOCK_LENGTH;
@@ -114,6 +117,17 @@ public final class HostEntryFrames {
         header.version(SECOND_VERSION);
         raiseLevel.wrap(buffer, HEADER_LENGTH).release(release).level(level);
         return HEADER_LENGTH + blockLength;
+    }
+
+    /** Encodes the entry that raises the feature level and, from level 6, also sets the limits. */
+    public int raiseLevel(final int level, final int release, final LoggedLimits limits) {
+        final int length = raiseLevel(level, release);
+        if (level < FeatureLevel.TABLE_IDENTITY) {
+            return length;
+        }
+        header.version(RaiseLevelEncoder.limitsSinceVersion()).blockLength(LIMITS_BLOCK_LENGTH);
+        limits.encode(raiseLevel.limits());
+        return HEADER_LENGTH + LIMITS_BLOCK_LENGTH;
     }
 
     /**

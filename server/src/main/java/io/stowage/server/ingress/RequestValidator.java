@@ -9,6 +9,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.SessionIdentity;
 import java.util.function.IntSupplier;
@@ -43,10 +44,10 @@ public final class RequestValidator {
     /** The keepalive block length common to all versions, because chunks may be older than this server. */
     private static final int MIN_KEEP_ALIVE_LENGTH = FirstBlock.length(KeepAliveDecoder.class);
 
-    private final Authorisation authorisation;
+    private Authorisation authorisation;
     private final long clusterHigh;
     private final long clusterLow;
-    private final int maxFrameLength;
+    private int maxFrameLength;
 
     private IntSupplier level = () -> FeatureLevel.NEWEST;
     private long correlationId;
@@ -75,6 +76,12 @@ public final class RequestValidator {
         return this;
     }
 
+    /** Applies a cluster's limits from now on. */
+    public void enforce(final LoggedLimits limits) {
+        authorisation = Authorisation.ofMember(limits.operatorMayActForOthers());
+        maxFrameLength = limits.maxCommandBytes();
+    }
+
     /**
      * Checks a frame's format, cluster, sender and permission, and returns whether it is a valid command, a valid
      * query, to be refused, or too short to answer. The details of a refusal are kept until the next one.
@@ -97,7 +104,9 @@ public final class RequestValidator {
         if (header.blockLength() < CommandHeaderDecoder.ENCODED_LENGTH || length < needed) {
             return refuse(ResultCode.MALFORMED, Reason.TRUNCATED, needed, length);
         }
-        if (length > maxFrameLength) {
+        // A leader sizes its batches of chunk frames by its own setting, which may not be in effect yet.
+        if (length > maxFrameLength
+                && (identity.role() != Role.MEMBER || level.getAsInt() < FeatureLevel.TABLE_IDENTITY)) {
             return refuse(ResultCode.MALFORMED, Reason.BAD_SIZE, maxFrameLength, length);
         }
         command.wrap(buffer, offset + SBE_HEADER_LENGTH);

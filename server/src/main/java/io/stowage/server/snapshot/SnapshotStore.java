@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   snapshot-0000000000012345678.bin           the state after the entry at that position
  *   snapshot-0000000000012345678.bin-PID.tmp   being written; deleted if its process has died
  *   limits-changed-0000000000012345678         empty; the log before that position was applied with other limits
+ *   limits.conf                                the limits of a member's log below feature level 6, if raised since
  * </pre>
  *
  * <p>The engine defines the file format: a header, the tables with a hash each, and the state hash. Several processes
@@ -102,6 +104,21 @@ public final class SnapshotStore {
         } catch (final NoSuchFileException removed) {
             // Deleted meanwhile, so leave it out.
         }
+    }
+
+    /** Returns the limits that apply until the log sets any, or {@code otherwise} if they are not recorded here. */
+    public Limits initialLimits(final Limits otherwise) {
+        return Objects.requireNonNullElse(LimitsFile.read(directory), otherwise);
+    }
+
+    public void recordInitialLimits(final Limits limits) {
+        LimitsFile.write(directory, limits);
+    }
+
+    /** Creates an empty engine for a replay of this directory's journal. */
+    public Engine newEngine(final Limits capacity) {
+        final Limits initial = initialLimits(capacity).min(capacity);
+        return new Engine(capacity).assumeLimits(initial, false);
     }
 
     /** Returns the position of the newest snapshot, up to which the journal has been flushed, or 0 if there is none. */
@@ -175,7 +192,7 @@ public final class SnapshotStore {
         final List<String> warnings = new ArrayList<>();
         for (final SnapshotFile file : list()) {
             if (file.position() <= maxPosition) {
-                final Engine engine = new Engine(limits);
+                final Engine engine = newEngine(limits);
                 String fault = null;
                 boolean isUsed = false;
                 try {
@@ -202,7 +219,7 @@ public final class SnapshotStore {
             }
         }
         requireSameLimits(0, maxPosition, maxTimestampMs, warnings);
-        return new Restored(new Engine(limits), warnings);
+        return new Restored(newEngine(limits), warnings);
     }
 
     /**

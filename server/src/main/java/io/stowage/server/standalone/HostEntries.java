@@ -1,5 +1,6 @@
 package io.stowage.server.standalone;
 
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.ingress.UnloggedKeepAlives;
@@ -23,8 +24,8 @@ final class HostEntries {
         add(batch, frames.startAfresh(firstNewChunk, ems));
     }
 
-    void addRaiseLevel(final RequestBatch batch, final int level, final int release) {
-        add(batch, frames.raiseLevel(level, release));
+    void addRaiseLevel(final RequestBatch batch, final int level, final int release, final LoggedLimits limits) {
+        add(batch, frames.raiseLevel(level, release, limits));
     }
 
     void addRaiseChunkIds(final RequestBatch batch, final long firstNewChunk) {

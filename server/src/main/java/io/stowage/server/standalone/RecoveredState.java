@@ -4,6 +4,7 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.UpgradePolicy;
@@ -12,7 +13,6 @@ import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.audit.AuditLog;
 import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.host.HostDirectory;
-import io.stowage.server.host.LimitsFile;
 import io.stowage.server.host.NewChunkIds;
 import io.stowage.server.ingress.RequestBatch;
 import io.stowage.server.journal.Journal;
@@ -22,6 +22,7 @@ import io.stowage.server.journal.JournalReader;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
+import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.util.UUID;
@@ -92,8 +93,12 @@ record RecoveredState(
             }
             final FeatureLevelUpgrade upgrade = new FeatureLevelUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
             upgrade.markLoaded();
+            final LoggedLimits limits = ctx.configuredLimits();
             final int level =
-                    upgrade.raiseStandalone((raised, release) -> entries.addRaiseLevel(batch, raised, release));
+                    upgrade.raiseStandalone((raised, release) -> entries.addRaiseLevel(batch, raised, release, limits));
+            if (engine.level() >= FeatureLevel.TABLE_IDENTITY && !limits.equals(engine.loggedLimits())) {
+                entries.addRaiseLevel(batch, level, FeatureLevel.release(level), limits);
+            }
             final boolean isCopy = journal.lock().isCopy() && engine.isStarted();
             final boolean canRaiseIds = level >= FeatureLevel.V0_3;
             if (isCopy && canRaiseIds) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetConfigEncoder;
 import io.stowage.engine.Engine;
@@ -101,5 +104,17 @@ class AuditLogTest {
                 frames.client(
                         OPERATOR.sessionId(), Role.OPERATOR, new ClientOrigin("é\"\n\033" + (char) 0x202e, "[::1]")));
         return local;
+    }
+
+    /** Otherwise an upgraded member finds that its journal differs from the log. */
+    @Test
+    void shouldEncodeEntriesAsRelease05Did() {
+        final AuditFrames entries = new AuditFrames();
+        final MessageHeaderDecoder written = new MessageHeaderDecoder().wrap(entries.buffer(), 0);
+
+        entries.client(1, Role.OPERATOR, ClientOrigin.UNKNOWN);
+        assertThat(written.version()).isEqualTo(5);
+        entries.outcome(1, ResultCode.OK, Reason.NONE, entries.buffer(), 0, 0);
+        assertThat(written.version()).isEqualTo(5);
     }
 }

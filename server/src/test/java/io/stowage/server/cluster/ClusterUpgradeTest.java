@@ -1,14 +1,20 @@
 package io.stowage.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.engine.Engine;
+import io.stowage.engine.Limits;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.UpgradePolicy;
 import io.stowage.server.journal.MarkFile;
+import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.snapshot.SnapshotStore;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Objects;
@@ -16,8 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that a cluster's feature level rises only once every member agrees. */
+/** Tests that a cluster's feature level and limits rise only once every member agrees. */
 @Timeout(600)
 @Tag("slow")
 class ClusterUpgradeTest {
@@ -60,17 +68,76 @@ class ClusterUpgradeTest {
     }
 
     @Test
-    void shouldRaiseLevelOfOneMemberCluster() {
-        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
-                RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
-            client.awaitUntil(() -> status(client).level() == FeatureLevel.NEWEST, "the level does not rise");
+    void shouldStartAtTheNewestLevelWithoutTheThirdMember() {
+        try (TestCluster cluster = new TestCluster(directory, MEMBERS, Secrets.NONE)) {
+            cluster.start(0, withNodes(cluster, 0, 1));
+            cluster.start(1, withNodes(cluster, 1, 2));
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                assertThat(status(client).level()).isEqualTo(FeatureLevel.NEWEST);
+                registerNode(client);
+                assertThat(register(client, 2)).as("the lowest limit applies").isEqualTo(ResultCode.BUSY);
+
+                cluster.start(2, withNodes(cluster, 2, 3));
+                client.awaitUntil(() -> cluster.member(2).position() > 0, "the late member does not join");
+                assertThat(register(client, 2)).isEqualTo(ResultCode.BUSY);
+
+                cluster.stop(0);
+                cluster.start(0, withNodes(cluster, 0, 3));
+                client.awaitUntil(() -> register(client, 2) == ResultCode.OK, "the limit does not rise");
+                assertThat(register(client, 3)).isEqualTo(ResultCode.BUSY);
+            }
         }
     }
 
+    /** With HOLD, the first run's limits are not in the log, and the second run raises the level and the limit. */
+    @ParameterizedTest
+    @EnumSource(UpgradePolicy.class)
+    void shouldReplayRefusalsAfterTheSettingsChange(final UpgradePolicy first) {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
+            final ClusterMemberContext strict = withNodes(cluster, 0, 1).upgradePolicy(first);
+            strict.sessions().operatorMayActForOthers(false);
+            cluster.start(0, strict);
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                registerNode(client);
+                assertThat(register(client, 9)).isEqualTo(ResultCode.BUSY);
+                assertThat(client.sendWithRetry(() -> client.frames
+                                .as(TestCluster.CLUSTER, Role.EXTENT_MANAGER, 1)
+                                .connectEm()))
+                        .isEqualTo(ResultCode.NOT_AUTHORISED);
+            }
+            cluster.stop(0);
+
+            for (int run = 0; run < 2; run++) {
+                cluster.start(0, withNodes(cluster, 0, 3));
+                try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                    client.awaitUntil(() -> register(client, 2) == ResultCode.OK, "the limit does not rise");
+                    assertThat(status(client).level()).isEqualTo(FeatureLevel.NEWEST);
+                    assertThat(status(client).nodes()).isEqualTo(2);
+                    assertThat(status(client).ems()).isZero();
+                }
+                final long stateHash = cluster.stop(0).stateHash();
+                try (Engine replayed = new SnapshotStore(cluster.directoryOf(0)).newEngine(Limits.small())) {
+                    JournalReplay.run(cluster.directoryOf(0), replayed);
+                    assertThat(replayed.stateHash()).isEqualTo(stateHash);
+                }
+            }
+
+            cluster.start(0, withNodes(cluster, 0, 2));
+            assertThatThrownBy(() -> cluster.await(() -> false, "the member runs with a lower limit"))
+                    .hasStackTraceContaining("needs at least limits.nodes = 3");
+        }
+    }
+
+    private static ClusterMemberContext withNodes(final TestCluster cluster, final int id, final int limit) {
+        return cluster.context(id).limits(new Limits(limit, 16, 4, 16, 4, 64, 64, 64));
+    }
+
+    private static ResultCode register(final RawClusterClient client, final int number) {
+        return client.sendWithRetry(() -> client.frames.registerNode("10.0.0." + number, "n" + number));
+    }
+
     private void registerNode(final RawClusterClient client) {
-        final int number = ++nodes;
-        assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0." + number, "n" + number)))
-                .isEqualTo(ResultCode.OK);
+        assertThat(register(client, ++nodes)).isEqualTo(ResultCode.OK);
     }
 
     private static StatusReplyDecoder status(final RawClusterClient client) {

@@ -11,6 +11,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.SlicedStateHash;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.ServerException;
+import io.stowage.server.UpgradePolicy;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.cluster.service.DivergedSnapshot;
 import io.stowage.server.session.Secrets;
@@ -128,9 +129,11 @@ class DivergedMemberTest {
 
     /** This must also hold if the differing member is the leader, which opens the other members' sessions. */
     @Test
-    void shouldStopMemberWhoseLimitsDifferFromMajority() {
+    void shouldStopMemberWhoseLimitsDifferBelowLevel6() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
-            cluster.start(DIVERGED, atElectionsOnly(cluster, DIVERGED).limits(Limits.defaults()));
+            cluster.start(
+                    DIVERGED,
+                    atElectionsOnly(cluster, DIVERGED).limits(Limits.defaults()).upgradePolicy(UpgradePolicy.HOLD));
             cluster.start(0, atElectionsOnly(cluster, 0));
             cluster.start(1, atElectionsOnly(cluster, 1));
             final ClusterMember mismatched = cluster.member(DIVERGED);
@@ -156,12 +159,12 @@ class DivergedMemberTest {
     }
 
     /**
-     * Once all members have the limits for which one was stopped, their earlier reports of the old limits must be
+     * Once all members have the setting for which one was stopped, their earlier reports of the old one must be
      * ignored.
      */
     @Test
-    void shouldReadmitMemberOnceAllHaveItsLimits() {
-        final Limits limits = Limits.defaults();
+    void shouldReadmitMemberOnceAllHaveItsSettings() {
+        final long interval = 2 * TestCluster.HASH_INTERVAL_BYTES;
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
             cluster.startAll();
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
@@ -169,8 +172,8 @@ class DivergedMemberTest {
                 final int mismatched = (cluster.awaitLeader().memberId() + 1) % MEMBERS;
                 cluster.stop(mismatched);
                 final ClusterMember member =
-                        cluster.start(mismatched, cluster.context(mismatched).limits(limits));
-                client.awaitUntil(() -> !member.isRunning(), "the member goes on with other limits");
+                        cluster.start(mismatched, cluster.context(mismatched).hashIntervalBytes(interval));
+                client.awaitUntil(() -> !member.isRunning(), "the member goes on with other settings");
                 cluster.stop(mismatched);
                 final ClusterMember leader = cluster.awaitLeader();
                 final long before = leader.snapshotCount();
@@ -183,7 +186,7 @@ class DivergedMemberTest {
                 }
             }
             for (int id = 0; id < MEMBERS; id++) {
-                cluster.start(id, cluster.context(id).limits(limits));
+                cluster.start(id, cluster.context(id).hashIntervalBytes(interval));
             }
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 registerNodes(client);

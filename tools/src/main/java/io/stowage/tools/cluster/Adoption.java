@@ -14,13 +14,14 @@ import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRecovery;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.start.FirstState;
+import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.files.OwnerOnly;
 import io.stowage.server.host.HostDirectory;
-import io.stowage.server.host.LimitsFile;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
+import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.tools.certificates.OldCertificates;
 import io.stowage.tools.certificates.TlsSetup;
@@ -86,6 +87,7 @@ final class Adoption {
     private final Path from;
     private final Path to;
     private final @Nullable MemberEndpoints members;
+    private final @Nullable Path ownFile;
     private final Settings settings;
     private final @Nullable Path secretsFile;
     private final AdoptedConfiguration configuration;
@@ -174,12 +176,13 @@ final class Adoption {
         this.from = from.toAbsolutePath().normalize();
         this.to = to.toAbsolutePath().normalize();
         this.members = members;
-        final Path own = Stream.of(Settings.FILE, Backup.CONFIGURATION)
+
+        this.ownFile = Stream.of(Settings.FILE, Backup.CONFIGURATION)
                 .map(this.from::resolve)
                 .filter(Files::exists)
                 .findFirst()
                 .orElse(null);
-        this.settings = Settings.load(configurationFile == null ? own : configurationFile, overrides);
+        this.settings = Settings.load(configurationFile == null ? ownFile : configurationFile, overrides);
         this.secretsFile = secretsFile;
         this.configuration = new AdoptedConfiguration(
                 settings,
@@ -353,7 +356,14 @@ final class Adoption {
         if (log.condition() == LogState.Condition.INCOMPLETE) {
             warnings.accept("the newest commands may be missing from " + from + ": " + log.cause());
         }
-        TemporaryMember.saveState(merged, settings, UUID.fromString(clusterId), null, false);
+        // The source's own limits decide how its log is replayed below feature level 6, not those of the command line.
+
+        final Limits written = ownFile == null || LimitsFile.read(from) != null
+                ? limits(from)
+                : ServerSettings.limits(Settings.ofFile(ownFile));
+        LimitsFile.write(merged, new SnapshotStore(from).initialLimits(written));
+        final Settings sized = settings.with(limitsOf(written.max(ServerSettings.limits(settings))));
+        TemporaryMember.saveState(merged, sized, UUID.fromString(clusterId), null, false);
         return merged;
     }
 
@@ -422,14 +432,8 @@ final class Adoption {
 
     private static Map<Key, @Nullable String> limitsOf(final Limits limits) {
         final Map<Key, @Nullable String> values = new EnumMap<>(Key.class);
-        values.put(Key.LIMIT_NODES, Integer.toString(limits.nodes()));
-        values.put(Key.LIMIT_DOMAINS, Integer.toString(limits.domains()));
-        values.put(Key.LIMIT_POOLS, Integer.toString(limits.pools()));
-        values.put(Key.LIMIT_CHUNKS, Integer.toString(limits.chunks()));
-        values.put(Key.LIMIT_EXTENT_MANAGERS, Integer.toString(limits.extentManagers()));
-        values.put(Key.LIMIT_SPACE_ROWS, Integer.toString(limits.spaceRows()));
-        values.put(Key.LIMIT_STAGED_ROWS, Integer.toString(limits.stagedRows()));
-        values.put(Key.LIMIT_RESERVATION_ROWS, Integer.toString(limits.reservationRows()));
+        final HostConfig config = new HostConfig().limits(limits);
+        Key.ofSection("limits").forEach(key -> values.put(key, Long.toString(config.number(key))));
         return values;
     }
 

@@ -8,7 +8,7 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.files.OwnerOnly;
 import io.stowage.server.host.HostDirectory;
-import io.stowage.server.host.LimitsFile;
+import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.FileOutputStream;

@@ -1,6 +1,7 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.common.config.Settings;
+import io.stowage.common.journal.JournalDirectory;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogCopySource;
 import io.stowage.server.cluster.members.MemberNameResolver;
@@ -59,8 +60,10 @@ final class CopyOptions {
         return directory;
     }
 
+    /** Returns the settings, with the limits that the member has recorded, because a replay of its log needs those. */
     Settings settings() {
-        return Settings.load(
+        return JournalDirectory.settings(
+                directory.ofServerOrMember(),
                 directory.configurationFile(directory.ofServerOrMember()),
                 Invocation.of(spec).overrides());
     }

@@ -107,7 +107,7 @@ final class VerifyJournal implements Callable<Integer> {
     private static Engine start(final Path directory, final Limits limits, final Terminal terminal) {
         try (JournalReader reader = JournalReader.openOldest(directory)) {
             if (reader.position() == 0 && new SnapshotStore(directory).limitsSince() == 0) {
-                return new Engine(limits);
+                return new SnapshotStore(directory).newEngine(limits);
             }
             final SnapshotStore.Restored restored = new SnapshotStore(directory).restore(limits);
             final Engine engine = restored.engine();

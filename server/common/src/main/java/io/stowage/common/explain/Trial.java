@@ -53,7 +53,7 @@ public final class Trial implements AutoCloseable {
             bytes.writeBytes(part);
         });
         snapshot = new UnsafeBuffer(bytes.toByteArray());
-        copy = new LocalEngine(new Engine(limits), entry.timestampMs());
+        copy = new LocalEngine(new Engine(limits).assumeLimits(before.limits(), false), entry.timestampMs());
     }
 
     /**

@@ -269,7 +269,7 @@ public final class StatusPage {
                     + features.heldBy().stream()
                             .map(member -> "member " + member)
                             .collect(Collectors.joining(", "))
-                    + " (an older version, or upgrade.level = hold)";
+                    + " (not running, an older version, or upgrade.level = hold)";
         }
         return level + "; this version supports level " + features.newestLevel() + ", " + held;
     }

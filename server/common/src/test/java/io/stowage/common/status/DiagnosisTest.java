@@ -197,6 +197,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void shouldNameTheLimitsThatAreNear() {
+        inputs.faults = List.of(
+                new TroubleRow(TroubleKind.LIMIT_NEAR, 0, Reason.NONE, 10, 8, "", 0, "limits.nodes"),
+                new TroubleRow(TroubleKind.LIMIT_NEAR, 0, Reason.NONE, 4, 4, "", 0, "limits.pools"));
+
+        assertThat(HealthText.of(inputs.diagnosis(), 5, false))
+                .contains("LIMIT_NEAR: limits.nodes is nearly reached: 8 of 10", "limits.pools is reached: 4 of 4");
+    }
+
+    @Test
     void shouldWarnBeforeAPoolIsFull() {
         inputs.headroom = headroomRows(9 * TIB, TIB);
         assertThat(inputs.diagnosis().findings())

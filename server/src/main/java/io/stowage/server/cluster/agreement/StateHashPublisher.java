@@ -3,6 +3,7 @@ package io.stowage.server.cluster.agreement;
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DriverTime;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.UpgradePolicy;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.members.MemberNameResolver;
@@ -70,8 +71,8 @@ public final class StateHashPublisher implements AutoCloseable {
 
     /**
      * Starts the publisher of this member's state hashes. It stays inactive if secrets are configured but none for the
-     * MEMBER role. A one-member cluster needs it only to raise the feature level, so there it is also inactive under
-     * the HOLD upgrade policy.
+     * MEMBER role. A one-member cluster needs it only to raise the feature level or the limits, so there it is also
+     * inactive under the HOLD upgrade policy.
      *
      * @param ctx the member's settings; its media driver must be running.
      * @return the publisher, to be closed before the media driver.
@@ -95,13 +96,13 @@ public final class StateHashPublisher implements AutoCloseable {
      * Queues the state hash at a log position, with the highest feature level that this member accepts. Called on the
      * service thread.
      */
-    void publishHash(final long position, final long hash, final int agreedLevel) {
-        enqueue(session -> session.sendHash(ctx.memberId(), position, hash, ctx.rulesHash(), agreedLevel));
+    void publishHash(final long position, final long hash, final long rulesHash, final int agreedLevel) {
+        enqueue(session -> session.sendHash(ctx.memberId(), position, hash, rulesHash, agreedLevel));
     }
 
-    /** Queues the request to raise the feature level to one that all members accept. Called on the service thread. */
-    void raiseLevel(final int level) {
-        enqueue(session -> session.raiseLevel(level));
+    /** Queues the request to raise the feature level or the limits. Called on the service thread. */
+    public void raiseLevel(final int level, final LoggedLimits limits) {
+        enqueue(session -> session.raiseLevel(level, limits));
     }
 
     /**

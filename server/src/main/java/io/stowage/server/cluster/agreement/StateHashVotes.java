@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.agreement;
 
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ final class StateHashVotes {
 
     private final int members;
     private final int self;
-    private final long ownSettingsHash;
+    private final LongSupplier ownSettingsHash;
     private final Ballot[] ballots = new Ballot[MAX_BALLOTS];
     private int nextBallot;
     private long majorityHash;
@@ -98,7 +99,7 @@ final class StateHashVotes {
      * @param self this member's index.
      * @param ownSettingsHash this member's hash of the settings that must match on all members.
      */
-    StateHashVotes(final int members, final int self, final long ownSettingsHash) {
+    StateHashVotes(final int members, final int self, final LongSupplier ownSettingsHash) {
         this.members = members;
         this.self = self;
         this.ownSettingsHash = ownSettingsHash;
@@ -165,12 +166,12 @@ final class StateHashVotes {
 
     private boolean hasDifferentSettings(final Ballot ballot) {
         // During replay, a member may see its own votes from a run with different settings.
-        if (!ballot.hasReportedSettings[self] || ballot.settingsHash[self] != ownSettingsHash) {
+        if (!ballot.hasReportedSettings[self] || ballot.settingsHash[self] != ownSettingsHash.getAsLong()) {
             return false;
         }
         for (int i = 0; i < members; i++) {
             if (ballot.hasReportedSettings[i]
-                    && ballot.settingsHash[i] != ownSettingsHash
+                    && ballot.settingsHash[i] != ballot.settingsHash[self]
                     && ballot.membersWithSettings(ballot.settingsHash[i]) > members / 2) {
                 return true;
             }

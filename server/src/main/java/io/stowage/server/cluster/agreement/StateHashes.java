@@ -8,12 +8,12 @@ import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
 import io.stowage.engine.SlicedStateHash;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.host.HostDirectory;
-import io.stowage.server.host.LimitsFile;
 import io.stowage.server.session.Secrets;
 import org.agrona.DirectBuffer;
 
@@ -46,6 +46,7 @@ public final class StateHashes {
     private final ClusterMemberContext ctx;
     private final StateHashPublisher hashPublisher;
     private final Engine engine;
+    private final MemberLimits limits;
     private final ClusterReplies replies;
     private final SlicedStateHash state;
     private final StateHashVotes votes;
@@ -74,14 +75,16 @@ public final class StateHashes {
             final ClusterMemberContext ctx,
             final StateHashPublisher hashPublisher,
             final Engine engine,
+            final MemberLimits limits,
             final ClusterReplies replies) {
         this.ctx = ctx;
         this.hashPublisher = hashPublisher;
         this.engine = engine;
+        this.limits = limits;
         this.replies = replies;
         this.state = engine.slicedStateHash(SlicedStateHash.SLICE_BYTES);
         this.levels = new AgreedLevels(ctx.members().size());
-        this.votes = new StateHashVotes(ctx.members().size(), ctx.members().indexOf(ctx.memberId()), ctx.rulesHash());
+        this.votes = new StateHashVotes(ctx.members().size(), ctx.members().indexOf(ctx.memberId()), limits::rulesHash);
     }
 
     /**
@@ -124,7 +127,7 @@ public final class StateHashes {
         if (position >= nextPosition ? onDue(position) : state.advance()) {
             final long hash = state.value() ^ engine.position() * POSITION_FACTOR;
             votes.open(begunPosition, hash);
-            hashPublisher.publishHash(begunPosition, hash, agreedLevel());
+            hashPublisher.publishHash(begunPosition, hash, limits.rulesHash(), agreedLevel());
         }
     }
 
@@ -135,7 +138,7 @@ public final class StateHashes {
     private boolean onDue(final long position) {
         if (isJoining) {
             isJoining = false;
-            hashPublisher.publishHash(JOINED, 0, agreedLevel());
+            hashPublisher.publishHash(JOINED, 0, limits.rulesHash(), agreedLevel());
         }
         waitForNext(position);
         if (state.isRunning() && !isUrgent) {
@@ -198,12 +201,24 @@ public final class StateHashes {
         final long hash = vote.hash();
         final long rulesHash = vote.rulesHash();
         final int member = ctx.members().indexOf((int) voter);
-        final int level = vote.level();
-        levels.onReport(member, position, level == MemberStateHashDecoder.levelNullValue() ? FeatureLevel.V0_1 : level);
+        final int level = vote.level() == MemberStateHashDecoder.levelNullValue() ? FeatureLevel.V0_1 : vote.level();
+        levels.onReport(member, position, level, LoggedLimits.decode(vote.limits(), vote.limit()));
         engine.levelHeldBy(levels.heldBy());
         count(member, position, hash, rulesHash);
-        if (replies.isLeading() && levels.commonLevel() > engine.level()) {
-            hashPublisher.raiseLevel(levels.commonLevel());
+        proposeRaise();
+    }
+
+    /**
+     * On the leader, proposes the feature level and the limits that all members accept. The first limits in a log are
+     * those of its earlier entries, so that a replay can check what it has assumed.
+     */
+    public void proposeRaise() {
+        final int level = levels.commonLevel();
+        final LoggedLimits logged = engine.loggedLimits();
+        final LoggedLimits next = logged == null ? limits.inEffect() : levels.commonLimits(logged);
+        final boolean changesLimits = level >= FeatureLevel.TABLE_IDENTITY && !next.equals(logged);
+        if (replies.isLeading() && (level > engine.level() || changesLimits)) {
+            hashPublisher.raiseLevel(level, next);
         }
     }
 
@@ -230,6 +245,9 @@ public final class StateHashes {
     }
 
     private void count(final int member, final long position, final long hash, final long rulesHash) {
+        if (hasSeenOwnVote && position == begunPosition) {
+            limits.compare(rulesHash);
+        }
         final StateHashVotes.Outcome outcome = votes.vote(member, position, hash, rulesHash);
         switch (outcome) {
             case IGNORED -> {}
@@ -246,11 +264,7 @@ public final class StateHashes {
                                 + Long.toHexString(votes.majorityHash()) + ")");
             case SETTINGS_DIFFER -> {
                 if (hasSeenOwnVote) {
-                    throw new ServerException(
-                            "this member's limits, or other settings that affect the result of a command, differ from"
-                                    + " the majority's: copy theirs (" + LimitsFile.of(ctx.directory())
-                                    + " has its own) and restart it; the settings are limits.*, server.max-command-bytes,"
-                                    + " session.operator-may-act-for-others, cluster.hash-interval-bytes and cluster.members");
+                    throw limits.onSettingsDiffer();
                 }
             }
             case NO_MAJORITY ->

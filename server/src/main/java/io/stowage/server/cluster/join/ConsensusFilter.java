@@ -177,7 +177,8 @@ final class ConsensusFilter implements DatagramFilter {
                         query.token(),
                         state,
                         isPeer ? names.list() : ListedHosts.NONE,
-                        isPeer ? duplicateOf(query.state(), source.getAddress()) : "")
+                        isPeer ? duplicateOf(query.state(), source.getAddress()) : "",
+                        own.offer)
                 .encode();
     }
 

@@ -4,7 +4,9 @@ import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterEvent;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
+import io.stowage.server.UpgradePolicy;
 import io.stowage.server.aeron.GuardedModule;
 import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.ClusterMemberContext;
@@ -21,6 +23,7 @@ import io.stowage.server.lifecycle.ResourceStack;
 import java.io.IOException;
 import java.net.BindException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,6 +91,7 @@ public final class JoinGate implements AutoCloseable {
         } catch (final IOException e) {
             throw failure(e);
         }
+        own.offer = ctx.upgradePolicy() == UpgradePolicy.AUTO ? ctx.configuredLimits() : null;
         terms = new TermGuard(ctx.elections().queryTimeoutNs() + ctx.elections().longestCandidateTimeoutNs());
         filter = new ConsensusFilter(ctx.members(), own, names, terms, encryption);
         filter.onFeatureLevel(member.featureLevel());
@@ -129,6 +133,11 @@ public final class JoinGate implements AutoCloseable {
         } else {
             task.start();
         }
+    }
+
+    /** Returns the limits with which a new cluster starts, or empty if it must start at feature level 1. */
+    public Optional<LoggedLimits> initialLimits() {
+        return Objects.requireNonNull(watch).initialLimits();
     }
 
     /** Returns whether no majority replies, although the time for the members to start has passed. */

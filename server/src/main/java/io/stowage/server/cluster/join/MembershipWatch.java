@@ -2,6 +2,7 @@ package io.stowage.server.cluster.join;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
@@ -90,7 +91,8 @@ final class MembershipWatch implements AutoCloseable {
         final Map<Integer, Boolean> earlier = new HashMap<>();
         archives.logs().forEach((id, log) -> earlier.put(id, log.recordingId() != RecordedLog.NO_RECORDING));
         final List<PeerState> current = probe.current();
-        final List<PeerState> lastKnown = probe.lastKnown();
+        final List<PeerState> lastKnown =
+                probe.lastReplies().stream().map(PeerMessage::state).toList();
         lastKnown.forEach(peer -> earlier.remove(peer.member()));
         return new JoinRules(ctx.members().size(), own.get(), current, lastKnown, earlier);
     }
@@ -108,10 +110,27 @@ final class MembershipWatch implements AutoCloseable {
         return System.nanoTime() - startNs > ctx.elections().startupCanvassTimeoutNs() && !rules().reachesMajority();
     }
 
+    /**
+     * Returns the limits for a new cluster that suit every member seen so far, or empty if they are no majority, or if
+     * one holds the feature level or runs an earlier release. Thread-safe.
+     */
+    Optional<LoggedLimits> initialLimits() {
+        Optional<LoggedLimits> common = Optional.ofNullable(own.offer);
+        int count = 1;
+        for (final PeerMessage reply : probe.lastReplies()) {
+            if (own.get().isOfSameCluster(reply.state())) {
+                final LoggedLimits offer = reply.offer();
+                common = offer == null ? Optional.empty() : common.map(offer::min);
+                count++;
+            }
+        }
+        return count > ctx.members().size() / 2 && rules().earlier().isEmpty() ? common : Optional.empty();
+    }
+
     private boolean needsArchiveOf(final int id) {
         final PeerState state = own.get();
         final Optional<PeerState> peer =
-                probe.lastKnown().stream().filter(each -> each.member() == id).findFirst();
+                rules().lastKnown().stream().filter(each -> each.member() == id).findFirst();
         return state.activity() == PeerState.Activity.WAITING
                 ? peer.isEmpty()
                 : System.nanoTime() - hadLeaderAtNs > CATCH_UP_NS

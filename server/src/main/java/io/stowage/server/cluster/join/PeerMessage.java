@@ -1,6 +1,9 @@
 package io.stowage.server.cluster.join;
 
 import io.aeron.protocol.HeaderFlyweight;
+import io.stowage.codecs.LimitValuesDecoder;
+import io.stowage.codecs.LimitValuesEncoder;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.members.ListedHosts;
 import java.io.ByteArrayInputStream;
@@ -13,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +25,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token identifies a query, and is repeated in its reply.
  * @param duplicateAddress in a reply, the address of another process that recently used the requester's member ID; otherwise empty.
+ * @param offer in a reply, the limits with which the member would start a new cluster; null if it needs feature level 1.
  */
-record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hosts, String duplicateAddress) {
+record PeerMessage(
+        boolean isReply,
+        long token,
+        PeerState state,
+        ListedHosts hosts,
+        String duplicateAddress,
+        @Nullable LoggedLimits offer) {
     static final int MAX_LENGTH = 8 << 10;
 
     /** The Aeron header: frame length 0, version 0, no flags, and the extension type. */
@@ -57,6 +68,11 @@ record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hos
             out.writeUTF(duplicateAddress);
             out.writeLong(state.readableFrom());
             out.writeLong(state.lastBackupMs());
+            if (offer != null) {
+                final byte[] limits = new byte[LimitValuesEncoder.ENCODED_LENGTH];
+                offer.encode(new LimitValuesEncoder().wrap(new UnsafeBuffer(limits), 0));
+                out.write(limits);
+            }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -91,7 +107,11 @@ record PeerMessage(boolean isReply, long token, PeerState state, ListedHosts hos
             final long backupMs = isFromRelease05 ? 0 : in.readLong();
             final PeerState state =
                     new PeerState(member, identity, condition, activity, term, end, votedTerm, readableFrom, backupMs);
-            return new PeerMessage(isReply, token, state, new ListedHosts(generation, hosts), duplicate);
+
+            final UnsafeBuffer rest = new UnsafeBuffer(in.readNBytes(LimitValuesDecoder.ENCODED_LENGTH));
+            final LoggedLimits offer = LoggedLimits.decode(new LimitValuesDecoder().wrap(rest, 0), rest.capacity());
+
+            return new PeerMessage(isReply, token, state, new ListedHosts(generation, hosts), duplicate, offer);
         } catch (final IOException | IndexOutOfBoundsException malformed) {
             return null;
         }

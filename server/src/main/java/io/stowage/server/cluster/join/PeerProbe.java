@@ -83,9 +83,10 @@ final class PeerProbe implements AutoCloseable {
         }
         final long startNs = System.nanoTime();
         final long token = (startNs + tokenOffset - 1) | 1;
-        final byte[] query =
-                new PeerMessage(false, token, own, names.list(), "").encode().array();
-        final ByteBuffer copy = new PeerMessage(false, token - 1, own, names.list(), "").encode();
+        final byte[] query = new PeerMessage(false, token, own, names.list(), "", null)
+                .encode()
+                .array();
+        final ByteBuffer copy = new PeerMessage(false, token - 1, own, names.list(), "", null).encode();
         final ByteBuffer padded = ByteBuffer.allocate(Math.clamp(mtuLength, copy.limit(), received.length));
         padded.put(copy);
         final Set<Integer> answered = new HashSet<>();
@@ -192,9 +193,9 @@ final class PeerProbe implements AutoCloseable {
         return replies().stream().map(PeerMessage::state).toList();
     }
 
-    /** Returns the last state of each member that has ever replied. */
-    List<PeerState> lastKnown() {
-        return replies.values().stream().map(PeerMessage::state).toList();
+    /** Returns the last reply of each member that has ever replied. */
+    List<PeerMessage> lastReplies() {
+        return List.copyOf(replies.values());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.Engine;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.agreement.CredentialReports;
+import io.stowage.server.cluster.agreement.MemberLimits;
 import io.stowage.server.cluster.agreement.StateHashes;
 import io.stowage.server.cluster.datagram.ChunkFeed;
 import io.stowage.server.cluster.leadership.LeadershipControl;
@@ -38,6 +39,7 @@ final class MemberCoordinator {
             final ClusterMemberContext ctx,
             final MemberHost host,
             final Engine engine,
+            final MemberLimits limits,
             final ClusterSessions sessions,
             final ClusterReplies replies,
             final @Nullable ChunkFeed chunkFeed) {
@@ -45,7 +47,7 @@ final class MemberCoordinator {
         this.replies = replies;
         this.leadership =
                 new LeadershipControl(ctx.memberId(), host.transfer(), host.maintenance(), engine, sessions, replies);
-        this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, replies);
+        this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, limits, replies);
         this.credentials =
                 new CredentialReports(ctx, host.authenticationMonitor(), host.hashPublisher(), engine, replies);
         engine.troublesOfHost(faults -> {
@@ -137,6 +139,10 @@ final class MemberCoordinator {
     void onApplied(final long logPosition, final DirectBuffer buffer, final int offset, final int length) {
         hashes.onPosition(logPosition);
         leadership.onApplied(buffer, offset, length);
+    }
+
+    void proposeRaise() {
+        hashes.proposeRaise();
     }
 
     int work(final long nowNs) {

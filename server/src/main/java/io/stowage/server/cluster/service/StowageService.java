@@ -23,10 +23,12 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
 import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.aeron.LogPageReclaimer;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.agreement.MemberLimits;
 import io.stowage.server.cluster.datagram.ChunkEntries;
 import io.stowage.server.cluster.datagram.ChunkFeed;
 import io.stowage.server.cluster.datagram.MemberDatagramListener;
@@ -74,6 +76,7 @@ public final class StowageService implements ClusteredService {
 
     private final ClusterMemberContext ctx;
     private final Engine engine;
+    private final MemberLimits limits;
     private final EventRecorder recorder;
     private final MemberJournal journal;
     private final MemberDisk disk;
@@ -104,9 +107,14 @@ public final class StowageService implements ClusteredService {
     private long queryCount;
 
     public StowageService(
-            final ClusterMemberContext ctx, final Engine engine, final MemberJournal journal, final MemberHost host) {
+            final ClusterMemberContext ctx,
+            final Engine engine,
+            final MemberLimits limits,
+            final MemberJournal journal,
+            final MemberHost host) {
         this.ctx = ctx;
         this.engine = engine;
+        this.limits = limits;
         this.recorder = new EventRecorder(engine, host.status().events());
         this.journal = journal;
         this.disk = new MemberDisk(ctx, engine);
@@ -146,16 +154,18 @@ public final class StowageService implements ClusteredService {
                             ctx.maxCommandBytes()),
                     host.errorHandler());
             replies = begun;
-            handshake =
-                    new ClusterHandshake(ctx.clusterId(), ctx.sessions(), ctx.memberId(), ctx.maxCommandBytes(), begun);
+
             counters = new MemberCounters(started.aeron(), host.status());
             chunkFeed = listener == null
                     ? null
                     : new ChunkFeed(ctx, host.names(), listener, started.aeron(), engine, sessions, begun);
-            coordinator = new MemberCoordinator(ctx, host, engine, sessions, begun, chunkFeed);
+            coordinator = new MemberCoordinator(ctx, host, engine, limits, sessions, begun, chunkFeed);
             if (snapshotImage != null) {
                 load(snapshotImage);
                 termLogger.onSnapshot(termOfSnapshot(started));
+            }
+            if (engine.isStarted()) {
+                refreshLimits();
             }
             final boolean isFirstState = snapshotImage == null && engine.isStarted();
             if (isFirstState) {
@@ -191,6 +201,7 @@ public final class StowageService implements ClusteredService {
         try {
             final Principal principal = principalOf(client);
             requireSameCluster(principal);
+
             if (principal.isStarted() && !engine.isStarted()) {
                 throw new ServerException(
                         "this member is empty, and the cluster began with a state that is not in its log: run"
@@ -198,11 +209,9 @@ public final class StowageService implements ClusteredService {
                                 + "' in an empty directory to fetch it");
             }
             if (!engine.isStarted()) {
-                apply(
-                        timestamp,
-                        hostFrames.clusterStart(principal.clusterHigh(), principal.clusterLow(), principal.seed()));
-                scheduleTick(timestamp + ctx.tickIntervalMs());
+                startCluster(principal, timestamp);
             }
+            followLeader(principal);
             final ClusterSession session = new ClusterSession(client, principal);
             final boolean hasCapacity =
                     sessions.hasCapacityFor(session.role(), ctx.sessions().maxSessions());
@@ -334,6 +343,7 @@ public final class StowageService implements ClusteredService {
         try {
             journal.commit();
             MemberSnapshots.record(snapshotPublication, cluster().idleStrategy(), engine, sessions);
+
         } finally {
             isBusy = false;
         }
@@ -463,32 +473,80 @@ public final class StowageService implements ClusteredService {
     }
 
     /**
-     * Raises the feature level as a {@code RaiseMembers} message requests, or refuses a truncated one. It is sent once
-     * all members accept the higher level, and each member applies it.
+     * Raises the feature level or the limits as a {@code RaiseMembers} message requests, or refuses a truncated one. It
+     * is sent once all members accept the change, and each member applies it.
      */
     private void onRaise(
             final ClusterSession session, final long timestamp, final DirectBuffer buffer, final int offset) {
         raise.wrapAndApplyHeader(buffer, offset, messageHeader);
-        if (messageHeader.blockLength() < RaiseMembersDecoder.BLOCK_LENGTH) {
+        if (messageHeader.blockLength() < RaiseMembersDecoder.limitsEncodingOffset()) {
             refuse(
                     session,
                     ResultCode.MALFORMED,
                     Reason.TRUNCATED,
-                    RaiseMembersDecoder.BLOCK_LENGTH,
+                    RaiseMembersDecoder.limitsEncodingOffset(),
                     messageHeader.blockLength());
             return;
         }
         final int level = raise.level();
-        if (upgrade.raise(level, (int) raise.release(), raiseEntry(timestamp))) {
-            termLogger.onFeatureLevel(level);
-        }
+        final LoggedLimits proposed =
+                level < FeatureLevel.TABLE_IDENTITY ? null : LoggedLimits.decode(raise.limits(), raise.limit());
+        raise(level, (int) raise.release(), proposed != null ? limits.accept(proposed) : limits.inEffect(), timestamp);
+        coordinator().proposeRaise();
+
         if (replies().isLeading()) {
             replies().accept(session, validator.correlationId(), engine.position());
         }
     }
 
-    private FeatureLevelUpgrade.Entry raiseEntry(final long timestamp) {
-        return (level, release) -> apply(timestamp, hostFrames.raiseLevel(level, release));
+    /** Creates the cluster's state from its first session, and so before any command. */
+    private void startCluster(final Principal first, final long timestamp) {
+        final LoggedLimits initial = first.initialLimits();
+        apply(timestamp, hostFrames.clusterStart(first.clusterHigh(), first.clusterLow(), first.seed()));
+        if (initial == null) {
+            refreshLimits();
+        } else {
+            raise(FeatureLevel.TABLE_IDENTITY, FeatureLevel.release(FeatureLevel.TABLE_IDENTITY), initial, timestamp);
+            if (replies().isLeading()) {
+                // An earlier release that joins late ignores the session's limits, but stops at this message.
+                host.hashPublisher().raiseLevel(engine.level(), initial);
+            }
+        }
+        scheduleTick(timestamp + ctx.tickIntervalMs());
+    }
+
+    private void raise(final int level, final int release, final LoggedLimits next, final long timestamp) {
+        if (upgrade.raise(level, release, raiseEntry(timestamp, next))) {
+            termLogger.onFeatureLevel(level);
+        } else if (level >= FeatureLevel.TABLE_IDENTITY && !next.equals(engine.loggedLimits())) {
+            raiseEntry(timestamp, next).write(level, release);
+            if (replies().isLeading() && ctx.snapshots().isOn()) {
+                // A new member does not know the limits of entries below level 6, so it must start after them.
+                host.status().storage.wantsSnapshot.set(true);
+            }
+        }
+    }
+
+    private FeatureLevelUpgrade.Entry raiseEntry(final long timestamp, final LoggedLimits next) {
+        return (level, release) -> {
+            apply(timestamp, hostFrames.raiseLevel(level, release, next));
+            refreshLimits();
+        };
+    }
+
+    private void refreshLimits() {
+        limits.refresh();
+        LOGGER.info("from position {}, the cluster enforces {}", engine.position(), engine.limits());
+        validator.enforce(limits.inEffect());
+        final int maxBytes = Math.min(ctx.maxCommandBytes(), limits.inEffect().maxCommandBytes());
+        handshake = new ClusterHandshake(ctx.clusterId(), ctx.sessions(), ctx.memberId(), maxBytes, replies());
+    }
+
+    private void followLeader(final Principal principal) {
+        if (engine.loggedLimits() == null) {
+            limits.follow(principal.rulesHash());
+            validator.enforce(limits.inEffect());
+        }
     }
 
     /**
@@ -498,7 +556,7 @@ public final class StowageService implements ClusteredService {
      * snapshot.
      */
     private void raiseChunkIds() {
-        if (upgrade.raiseStandalone(raiseEntry(engine.timestampMs())) >= FeatureLevel.V0_3) {
+        if (upgrade.raiseStandalone(raiseEntry(engine.timestampMs(), limits.inEffect())) >= FeatureLevel.V0_3) {
             final long first = NewChunkIds.first(
                     engine, ctx.journal().epochClock().time(), ctx.sessions().random());
             apply(engine.timestampMs(), hostFrames.raiseChunkIds(first));
@@ -608,9 +666,6 @@ public final class StowageService implements ClusteredService {
             throw new ServerException("the leader belongs to cluster " + theirs + ", this member to " + ctx.clusterId()
                     + "; configure the same cluster on all members");
         }
-        if (principal.rulesHash() != ctx.rulesHash()) {
-            termLogger.onSettingsMismatch();
-        }
     }
 
     private void load(final Image image) {
@@ -621,6 +676,7 @@ public final class StowageService implements ClusteredService {
             for (final ClientSession client : cluster().clientSessions()) {
                 final ClusterSession session = new ClusterSession(client, principalOf(client));
                 reader.restore(session);
+                followLeader(principalOf(client));
                 sessions.add(session);
             }
         }

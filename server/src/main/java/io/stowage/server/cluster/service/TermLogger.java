@@ -4,7 +4,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Logs the leader, the feature level and differing settings once the service has reached the current term. A replay
+ * Logs the leader and the feature level once the service has reached the current term. A replay
  * or catch-up therefore logs nothing that later entries have superseded. Confined to the service thread.
  */
 final class TermLogger {
@@ -17,8 +17,6 @@ final class TermLogger {
     private long termPosition;
     private long unloggedLeader = NONE;
     private long unloggedLevel = NONE;
-    private boolean hasUnloggedMismatch;
-    private boolean hasWarned;
 
     TermLogger(final Logger logger, final int memberId, final LongSupplier currentTerm) {
         this.logger = logger;
@@ -35,21 +33,15 @@ final class TermLogger {
         term = termId;
         termPosition = logPosition;
         unloggedLeader = leader;
-        hasUnloggedMismatch = false;
     }
 
     void onFeatureLevel(final int level) {
         unloggedLevel = level;
     }
 
-    /** Records that the leader of the term being applied had other settings than this member. */
-    void onSettingsMismatch() {
-        hasUnloggedMismatch = !hasWarned;
-    }
-
     /** Logs what is pending, if the term being applied is the current one. Called in each duty cycle. */
     void poll() {
-        final boolean isPending = unloggedLeader != NONE || unloggedLevel != NONE || hasUnloggedMismatch;
+        final boolean isPending = unloggedLeader != NONE || unloggedLevel != NONE;
         if (!isPending || term != currentTerm.getAsLong()) {
             return;
         }
@@ -65,14 +57,6 @@ final class TermLogger {
         if (unloggedLevel != NONE) {
             logger.info("member {}: feature level {} is in effect", memberId, unloggedLevel);
             unloggedLevel = NONE;
-        }
-        if (hasUnloggedMismatch) {
-            logger.warn(
-                    "the leader of term {} differs from this member in its limits or other settings that must match:"
-                            + " make them equal on all members; a member that differs from the majority stops when state hashes are compared",
-                    term);
-            hasUnloggedMismatch = false;
-            hasWarned = true;
         }
     }
 }

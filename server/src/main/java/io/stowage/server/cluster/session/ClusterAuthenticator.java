@@ -3,6 +3,7 @@ package io.stowage.server.cluster.session;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.stowage.codecs.wire.SessionProof;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.session.Admission;
 import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ClientIdentity;
@@ -10,9 +11,11 @@ import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.SessionContext;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -50,6 +53,7 @@ public final class ClusterAuthenticator implements Authenticator {
     private final LinkedHashMap<Long, Handshake> handshakes = new LinkedHashMap<>();
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
+    private Supplier<Optional<LoggedLimits>> initialLimits = Optional::empty;
 
     /** The state of a handshake in progress. */
     private static final class Handshake {
@@ -80,6 +84,11 @@ public final class ClusterAuthenticator implements Authenticator {
         this.isLocal = isLocal;
         this.maxHandshakes = settings.maxSessions() + SPARE_HANDSHAKES;
         this.timeoutMs = TimeUnit.NANOSECONDS.toMillis(settings.handshakeTimeoutNs());
+    }
+
+    /** Sets the source of the limits that sessions carry while the cluster has no state. */
+    public void initialLimits(final Supplier<Optional<LoggedLimits>> source) {
+        initialLimits = source;
     }
 
     /** Returns the limit on concurrent handshakes, above which connections are rejected. */
@@ -170,7 +179,8 @@ public final class ClusterAuthenticator implements Authenticator {
                 isStarted.getAsBoolean(),
                 handshake.identity.kind(),
                 handshake.identity.secretId(),
-                settings.relayedOrigins().of(handshake.claim.incarnation(), handshake.identity.kind()));
+                settings.relayedOrigins().of(handshake.claim.incarnation(), handshake.identity.kind()),
+                isStarted.getAsBoolean() ? null : initialLimits.get().orElse(null));
         if (sessionProxy.authenticate(principal.encode())) {
             settings.refusals().note(handshake.claim, NO_ADDRESS, null);
             handshakes.remove(sessionProxy.sessionId());

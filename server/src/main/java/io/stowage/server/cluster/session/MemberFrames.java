@@ -12,6 +12,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.host.CredentialStatus;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
@@ -54,7 +55,8 @@ public final class MemberFrames {
             final long position,
             final long hash,
             final long rulesHash,
-            final int level) {
+            final int level,
+            final LoggedLimits limits) {
         final MemberStateHashEncoder message = Blank.message(new MemberStateHashEncoder(), buffer, messageHeader);
         fill(message.header(), clusterId, sender, correlationId);
         message.position(position)
@@ -62,13 +64,15 @@ public final class MemberFrames {
                 .rulesHash(rulesHash)
                 .member(member)
                 .level(level);
+        limits.encode(message.limits());
         return MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
     }
 
-    int raiseLevel(final long correlationId, final int level) {
+    int raiseLevel(final long correlationId, final int level, final LoggedLimits limits) {
         final RaiseMembersEncoder message = Blank.message(new RaiseMembersEncoder(), buffer, messageHeader);
         fill(message.header(), clusterId, sender, correlationId);
         message.release(FeatureLevel.release(level)).level(level);
+        limits.encode(message.limits());
         return MessageHeaderEncoder.ENCODED_LENGTH + message.encodedLength();
     }
 

@@ -12,6 +12,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.engine.Engine;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.host.CredentialStatus;
@@ -39,6 +40,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
     }
 
     private final MemberFrames frames;
+    private final LoggedLimits ownLimits;
     private final AeronCluster.AsyncConnect attempt;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandReplyDecoder reply = new CommandReplyDecoder();
@@ -66,6 +68,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
             final long lastId) {
         correlationId = lastId;
         answeredId = lastId;
+        ownLimits = ctx.configuredLimits();
         frames = new MemberFrames(ctx.clusterId(), Secrets.senderOf(ctx.memberId()));
         attempt = AeronCluster.asyncConnect(new AeronCluster.Context()
                 .aeron(aeron)
@@ -146,7 +149,7 @@ public final class MemberSession implements EgressListener, AutoCloseable {
      */
     public boolean sendHash(
             final int member, final long position, final long hash, final long rulesHash, final int agreedLevel) {
-        return offerFrame(frames.stateHash(++correlationId, member, position, hash, rulesHash, agreedLevel));
+        return offerFrame(frames.stateHash(++correlationId, member, position, hash, rulesHash, agreedLevel, ownLimits));
     }
 
     /** Sends the status of this member's certificates and secrets, or returns false if it cannot be sent now. */
@@ -154,9 +157,9 @@ public final class MemberSession implements EgressListener, AutoCloseable {
         return offerFrame(frames.credentialStatus(++correlationId, status));
     }
 
-    /** Sends the request to raise the feature level, or returns false if it cannot be sent now. */
-    public boolean raiseLevel(final int level) {
-        return offerFrame(frames.raiseLevel(++correlationId, level));
+    /** Sends the request to raise the feature level or the limits, or returns false if it cannot be sent now. */
+    public boolean raiseLevel(final int level, final LoggedLimits limits) {
+        return offerFrame(frames.raiseLevel(++correlationId, level, limits));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionPrincipalDecoder;
 import io.stowage.codecs.SessionPrincipalEncoder;
 import io.stowage.codecs.wire.FirstBlock;
+import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.session.ClientOrigin;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param credential how the client authenticated.
  * @param secretId the hash of its secret.
  * @param origin the name and address of a TLS client.
+ * @param initialLimits the limits with which the first session starts a cluster at feature level 6; null for level 1.
  */
 public record Principal(
         long clusterHigh,
@@ -35,7 +37,8 @@ public record Principal(
         boolean isStarted,
         CredentialKind credential,
         long secretId,
-        ClientOrigin origin) {
+        ClientOrigin origin,
+        @Nullable LoggedLimits initialLimits) {
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SessionPrincipalEncoder.BLOCK_LENGTH;
 
     /** The length of the fields that all versions have, because the leader may run an older release. */
@@ -61,6 +64,9 @@ public record Principal(
                 .secretId(secretId)
                 .started(isStarted ? BooleanType.TRUE : BooleanType.FALSE);
         origin.writeTo(encoder);
+        if (initialLimits != null) {
+            initialLimits.encode(encoder.limits());
+        }
         return bytes;
     }
 
@@ -78,6 +84,7 @@ public record Principal(
         }
         final SessionPrincipalDecoder principal = new SessionPrincipalDecoder().wrapAndApplyHeader(buffer, 0, header);
         final boolean hasCredential = header.blockLength() > SessionPrincipalDecoder.credentialEncodingOffset();
+
         return new Principal(
                 principal.clusterHigh(),
                 principal.clusterLow(),
@@ -90,6 +97,7 @@ public record Principal(
                 hasCredential ? principal.secretId() : 0,
                 header.blockLength() > SessionPrincipalDecoder.addressEncodingOffset()
                         ? new ClientOrigin(principal.name(), principal.address())
-                        : ClientOrigin.UNKNOWN);
+                        : ClientOrigin.UNKNOWN,
+                LoggedLimits.decode(principal.limits(), principal.limit()));
     }
 }

@@ -14,6 +14,7 @@ import io.stowage.codecs.wire.DriverTime;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.log.FrameChecksums;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRetention;
@@ -32,7 +33,6 @@ import io.stowage.server.snapshot.StorageStatus;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.SemanticVersion;
@@ -156,9 +156,10 @@ final class AeronContexts {
                 .idleStrategySupplier(idle.of(service));
     }
 
-    ConsensusModule.Context consensus(final BooleanSupplier hasState) {
-        final UUID clusterId = ctx.clusterId();
-        final boolean isLocal = ctx.members().areLoopback();
+    ConsensusModule.Context consensus(final long rulesHash, final BooleanSupplier hasState, final JoinGate gate) {
+        final ClusterAuthenticator authenticator = new ClusterAuthenticator(
+                ctx.clusterId(), rulesHash, ctx.sessions(), ctx.members().areLoopback(), hasState);
+        authenticator.initialLimits(gate::initialLimits);
         final ConsensusModule.Context module = new ConsensusModule.Context();
         return module.aeronDirectoryName(ctx.media().aeronDirectoryName())
                 .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
@@ -186,8 +187,7 @@ final class AeronContexts {
                 .electionTimeoutNs(ctx.elections().longestCandidateTimeoutNs())
                 .electionStatusIntervalNs(ELECTION_STATUS_INTERVAL_NS)
                 .startupCanvassTimeoutNs(ctx.elections().startupCanvassTimeoutNs())
-                .authenticatorSupplier(
-                        () -> new ClusterAuthenticator(clusterId, ctx.rulesHash(), ctx.sessions(), isLocal, hasState))
+                .authenticatorSupplier(() -> authenticator)
                 .authorisationServiceSupplier(ClusterAuthorisation::new)
                 .appVersion(RULES_VERSION)
                 .idleStrategySupplier(idle.of(module));

@@ -12,7 +12,6 @@ import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.server.HostFailedException;
 import io.stowage.server.ServerException;
 import io.stowage.server.admin.HostStatus;
@@ -21,6 +20,7 @@ import io.stowage.server.aeron.CatchUpBackoff;
 import io.stowage.server.aeron.ServiceClient;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.agreement.MemberLimits;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
 import io.stowage.server.cluster.datagram.MemberDatagramListener;
 import io.stowage.server.cluster.join.JoinGate;
@@ -56,7 +56,6 @@ import io.stowage.server.encryption.EncryptionWatch;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.host.Host;
 import io.stowage.server.host.HostDirectory;
-import io.stowage.server.host.LimitsFile;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.journal.SyncLevel;
@@ -109,6 +108,7 @@ public final class MemberAssembly implements AutoCloseable {
     private final MemberStatuses statuses = new MemberStatuses();
     private final MemberCore core = new MemberCore(this::launch);
     private volatile @Nullable MemberHost shared;
+
     private volatile boolean hasEnded;
     private volatile @Nullable String movedTo;
 
@@ -188,6 +188,7 @@ public final class MemberAssembly implements AutoCloseable {
                     ctx, host, contexts::ownArchive, core::snapshotCount, MemberAssembly.this::isLeader);
             retention.reclaimAtStart();
             final LeadershipTransfer transfer = new LeadershipTransfer();
+
             shared = new MemberHost(
                     failure,
                     memberProgress,
@@ -203,7 +204,7 @@ public final class MemberAssembly implements AutoCloseable {
                     errors);
             HostDirectory.writeMemberNumber(ctx.directory(), ctx.memberId());
             opened.keep(core).join();
-            recordLimits();
+
             opened.keep(LeadershipTransferRunner.start(
                     ctx,
                     directory(CLUSTER),
@@ -295,19 +296,6 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     /**
-     * Writes the configured engine limits to the data directory. If they differ from the stored ones, also records that
-     * they apply from the position of the newest local snapshot.
-     */
-    private void recordLimits() {
-        final Limits before = LimitsFile.read(ctx.directory());
-        if (before != null && !before.equals(ctx.limits())) {
-            final SnapshotStore store = new SnapshotStore(ctx.directory());
-            store.changeLimits(store.newestPosition());
-        }
-        LimitsFile.write(ctx.directory(), ctx.limits());
-    }
-
-    /**
      * Starts a new engine, journal, service and consensus module, each time that this member joins the cluster, and
      * adds them to {@code joined} for closing.
      */
@@ -317,6 +305,8 @@ public final class MemberAssembly implements AutoCloseable {
                 first != null && !HostDirectory.hasClusterState(ctx.directory())
                         ? FirstState.load(first, ctx.limits())
                         : new Engine(ctx.limits()));
+        final MemberLimits limits = new MemberLimits(ctx, engine, lock.mark().level());
+
         // journal.sync is for the cluster's log, which has all that this journal has.
         final MemberJournal journal = joined.keep(new MemberJournal(
                 () -> ctx.journal().copy().syncLevel(SyncLevel.PROCESS).errorHandler(errors),
@@ -329,20 +319,21 @@ public final class MemberAssembly implements AutoCloseable {
         joined.keep(() -> host.summarise(engine));
         final Aeron client = joined.keep(ServiceClient.connect(
                 ctx.media().aeronDirectoryName(), ctx.media().wakeups(), errors));
-        joined.keep(ClusteredServiceContainer.launch(
-                contexts.container(client, new StowageService(ctx, engine, journal, Objects.requireNonNull(shared)))
-                        .threadFactory(coreThreads())
-                        .errorHandler(host.storageErrors())
-                        .terminationHook(this::onTerminated)));
-        joined.keep(gate::onLeft);
-        final ConsensusModule launched = joined.keep(gate.launch(contexts.consensus(() -> memberProgress.position() > 0)
-                .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
-                        .andThen(new CatchUpBackoff(module))
-                        .andThen(time -> AeronContexts.allowLocalIngress(module))
-                        .andThen(gate.observer(module)))
+        joined.keep(ClusteredServiceContainer.launch(contexts.container(
+                        client, new StowageService(ctx, engine, limits, journal, Objects.requireNonNull(shared)))
                 .threadFactory(coreThreads())
-                .errorHandler(gate::onConsensusError)
+                .errorHandler(host.storageErrors())
                 .terminationHook(this::onTerminated)));
+        joined.keep(gate::onLeft);
+        final ConsensusModule launched = joined.keep(gate.launch(
+                contexts.consensus(limits.rulesHash(), () -> memberProgress.position() > 0, gate)
+                        .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
+                                .andThen(new CatchUpBackoff(module))
+                                .andThen(time -> AeronContexts.allowLocalIngress(module))
+                                .andThen(gate.observer(module)))
+                        .threadFactory(coreThreads())
+                        .errorHandler(gate::onConsensusError)
+                        .terminationHook(this::onTerminated)));
         ctx.media().wakeups().addOwnClient(launched.context().aeron());
         return launched;
     }

@@ -12,7 +12,7 @@ class StateHashVotesTest {
     private static final long RULES = 1;
     private static final long DIFFERENT_RULES = 2;
 
-    private final StateHashVotes votes = new StateHashVotes(3, 0, RULES);
+    private final StateHashVotes votes = new StateHashVotes(3, 0, () -> RULES);
 
     @Test
     void shouldAgreeOnceWithAMajority() {

@@ -116,7 +116,8 @@ class ConsensusFilterTest {
 
     @Test
     void shouldIgnoreTruncatedQueriesAndSurviveDamagedOnes() {
-        final byte[] query = new PeerMessage(false, 42, stateOf(OURS).get(), new ListedHosts(3, Map.of(1, "beta")), "")
+        final byte[] query = new PeerMessage(
+                        false, 42, stateOf(OURS).get(), new ListedHosts(3, Map.of(1, "beta")), "", null)
                 .encode()
                 .array();
         final InetSocketAddress source = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);

@@ -97,7 +97,7 @@ class ReusedAddressTest {
     }
 
     private void queryFrom(final String address) {
-        final byte[] query = new PeerMessage(false, 42, state(1).get(), ListedHosts.NONE, "")
+        final byte[] query = new PeerMessage(false, 42, state(1).get(), ListedHosts.NONE, "", null)
                 .encode()
                 .array();
         assertThat(filter.reply(

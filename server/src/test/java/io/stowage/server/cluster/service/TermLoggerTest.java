@@ -19,7 +19,6 @@ class TermLoggerTest {
     void shouldLogOnlyWhatStillHoldsAfterAReplay() {
         logger.onTerm(1, 0, 0);
         logger.onFeatureLevel(4);
-        logger.onSettingsMismatch();
         assertThat(lines()).isEmpty();
         currentTerm = 1;
         logger.onFeatureLevel(5);
@@ -34,12 +33,12 @@ class TermLoggerTest {
     }
 
     @Test
-    void shouldWarnOnceOfTheCurrentLeadersSettings() {
+    void shouldLogOnceInTheTermOfASnapshot() {
         currentTerm = 3;
         logger.onSnapshot(3);
-        for (int session = 0; session < 2; session++) {
-            logger.onSettingsMismatch();
-            assertThat(lines()).singleElement().asString().startsWith("the leader of term 3 differs");
+        logger.onFeatureLevel(5);
+        for (int poll = 0; poll < 2; poll++) {
+            assertThat(lines()).containsExactly("member 0: feature level 5 is in effect");
         }
     }
 

@@ -241,7 +241,8 @@ class ClusterAuthenticatorTest {
     }
 
     private static byte[] principalOf(final Role role) {
-        return new Principal(1, 2, 3, 4, role, 5, true, CredentialKind.ROLE_SECRET, 6, ClientOrigin.UNKNOWN).encode();
+        return new Principal(1, 2, 3, 4, role, 5, true, CredentialKind.ROLE_SECRET, 6, ClientOrigin.UNKNOWN, null)
+                .encode();
     }
 
     private static ClusterAuthenticator authenticator(final Secrets secrets, final boolean isLocal) {

@@ -6,8 +6,8 @@ import io.stowage.common.journal.JournalEntry;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
-import io.stowage.engine.Engine;
 import io.stowage.server.journal.JournalStat;
+import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.tools.cli.Progress;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.journal.source.JournalEntries;
@@ -112,7 +112,7 @@ final class JournalComparison {
 
     private ReplayedState stateAt(final Member member, final long position) {
         if (position == 0) {
-            return new ReplayedState(new Engine(member.limits()), 0, 0);
+            return new ReplayedState(new SnapshotStore(member.directory()).newEngine(member.limits()), 0, 0);
         }
         final ReplayedState state = ReplayedState.at(
                 member.directory(), member.limits(), new PointInLog(position, Long.MAX_VALUE), true, terminal);

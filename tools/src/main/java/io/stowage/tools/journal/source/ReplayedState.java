@@ -54,7 +54,7 @@ public record ReplayedState(Engine engine, long from, long replayed) implements 
             final boolean usesSnapshots,
             final Terminal terminal) {
         if (!usesSnapshots) {
-            return new Engine(limits);
+            return new SnapshotStore(directory).newEngine(limits);
         }
         final SnapshotStore.Restored restored =
                 new SnapshotStore(directory).restore(limits, point.position(), point.timestampMs());

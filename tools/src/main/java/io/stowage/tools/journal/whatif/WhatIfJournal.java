@@ -94,7 +94,7 @@ public final class WhatIfJournal implements Runnable {
         final WhatIfSettings changes = changes();
         final PointInLog begin = begin(directory);
         try (ReplayedState start = ReplayedState.at(directory, source.limits(), begin, true, terminal);
-                Engine other = copy(start.engine(), changes.limits(source))) {
+                Engine other = copy(start.engine(), changes)) {
             final TwoHistories both = new TwoHistories(start.engine(), other, changes, !dropsExtra, schema);
             final long first = start.engine().position();
             run(directory, both, new Progress(terminal));
@@ -122,8 +122,10 @@ public final class WhatIfJournal implements Runnable {
     }
 
     /** Copies an engine's state into a new engine with other limits. Throws if the state exceeds them. */
-    private static Engine copy(final Engine engine, final Limits limits) {
-        final Engine other = new Engine(limits);
+    private Engine copy(final Engine engine, final WhatIfSettings changes) {
+        final Limits limits = changes.limits(source);
+        final boolean overridesLog = !changes.limits().isEmpty();
+        final Engine other = new Engine(limits).assumeLimits(overridesLog ? limits : engine.limits(), overridesLog);
         if (engine.position() == 0) {
             return other;
         }

@@ -1,4 +1,4 @@
-package io.stowage.server.host;
+package io.stowage.server.snapshot;
 
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.TextReader;
@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes {@code limits.conf}, which records the limits of the engine that last ran on a data directory.
- * Replaying a journal with other limits gives a different state, because different commands are refused. A server with
- * new limits therefore first takes a snapshot using the recorded ones, and tools replay with them without needing the
- * server's configuration. Thread-safe.
+ * Tools size their engines by it. Below feature level 6 the log does not hold the limits, so this file also decides which
+ * commands a replay refuses; see {@link SnapshotStore#initialLimits}. Thread-safe.
  */
 public final class LimitsFile {
     private static final String NAME = "limits.conf";
@@ -74,6 +73,7 @@ public final class LimitsFile {
                 "# What the engine held at most that last ran here; kept by the server, and read by it and by the journal's tools.\n");
         KEYS.forEach(key -> text.append(key.path() + " = " + config.number(key) + '\n'));
         try {
+            Files.createDirectories(directory);
             DurableFiles.replaceIfChanged(file, text);
         } catch (final IOException e) {
             throw new ServerException(
