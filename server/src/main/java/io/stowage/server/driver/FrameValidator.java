@@ -71,7 +71,10 @@ final class FrameValidator {
         }
         final Stream stream = streams.getOrDefault(key, unknown);
         final boolean isSame = stream.termLength == termLength && stream.initialTermId == setup.initialTermId();
-        stream.isUsed |= isSame;
+        if (isSame) {
+            stream.isUsed = true;
+            stream.highWater = Math.max(stream.highWater, stream.position(setup.activeTermId(), setup.termOffset()));
+        }
         return isSame && stream != unknown;
     }
 
@@ -105,13 +108,14 @@ final class FrameValidator {
     }
 
     /**
-     * Returns whether the datagram just validated follows all earlier ones, or continues the gap of the last NAK. Any
-     * other could overlap stored frames, so that Aeron would read a payload as a header.
+     * Returns whether the datagram just validated follows all earlier ones within a term, or continues the gap of the
+     * last NAK. Any other could overlap stored frames, so that Aeron would read a payload as a header.
      */
     boolean claimRange() {
         if (start == current.gapStart && end <= current.gapEnd) {
             current.gapStart = end;
-        } else if (start < current.highWater && start != end && current != unknown) {
+        } else if (current != unknown
+                && ((start < current.highWater && start != end) || start > current.highWater + current.termLength)) {
             return false;
         }
         current.highWater = Math.max(current.highWater, end);

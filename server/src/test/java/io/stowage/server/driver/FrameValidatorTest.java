@@ -73,6 +73,16 @@ class FrameValidatorTest {
     }
 
     @Test
+    void shouldAcceptNewDataAfterAFrameFromTheFarFuture() throws IOException {
+        try (FuzzedFrames ports = new FuzzedFrames(false)) {
+            ports.send(SETUP);
+            ports.send(with(data(0, 64), 5, 1_000_000));
+            ports.send(data(0, 64));
+            assertThat(ports.deliveredCount()).isOne();
+        }
+    }
+
+    @Test
     void shouldSurviveRandomFrames() {
         final SplittableRandom random = new SplittableRandom(Long.getLong("tests.seed", 1));
         final byte[] input = new byte[64];
