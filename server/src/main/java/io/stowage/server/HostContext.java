@@ -94,6 +94,10 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
         return Objects.requireNonNull(directory, "directory is not set");
     }
 
+    protected final void requireDirectory() {
+        require(directory != null, "directory is not set: specify the data directory");
+    }
+
     public C limits(final Limits value) {
         config.limits(value);
         return self();
@@ -270,7 +274,7 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     /** Freezes the settings, and validates those common to servers and members. */
     protected final void concludeHost() {
         config.conclude();
-        require(directory != null, "directory is not set: specify the data directory");
+        requireDirectory();
         // These validate their values on construction. Fail now rather than halfway through startup.
         limits();
         snapshots();

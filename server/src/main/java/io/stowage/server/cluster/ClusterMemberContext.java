@@ -4,6 +4,7 @@ import io.stowage.codecs.Role;
 import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.HostContext;
 import io.stowage.server.ServerException;
+import io.stowage.server.cluster.agreement.MemberLimits;
 import io.stowage.server.cluster.members.MemberListRules;
 import io.stowage.server.config.EncryptionMode;
 import io.stowage.server.config.HostConfig;
@@ -221,6 +222,8 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
      */
     public ClusterMemberContext conclude() {
         media().endpoint("").useEmbeddedDriver(true);
+        requireDirectory();
+        MemberLimits.keepRecorded(this);
         concludeHost();
         require(
                 clusterId != null && !clusterId.equals(new UUID(0, 0)),

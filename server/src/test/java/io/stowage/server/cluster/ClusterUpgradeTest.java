@@ -14,10 +14,12 @@ import io.stowage.server.UpgradePolicy;
 import io.stowage.server.journal.MarkFile;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Objects;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -122,9 +124,16 @@ class ClusterUpgradeTest {
                 }
             }
 
+            // A lower limit, first on a member that has no record of the cluster's, as after a wipe.
+            IoUtil.deleteIfExists(LimitsFile.of(cluster.directoryOf(0)).toFile());
             cluster.start(0, withNodes(cluster, 0, 2));
             assertThatThrownBy(() -> cluster.await(() -> false, "the member runs with a lower limit"))
-                    .hasStackTraceContaining("needs at least limits.nodes = 3");
+                    .hasStackTraceContaining("enforces limits.nodes = 3; start this member again");
+            cluster.stop(0);
+            cluster.start(0, withNodes(cluster, 0, 2));
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                assertThat(register(client, 3)).isEqualTo(ResultCode.OK);
+            }
         }
     }
 

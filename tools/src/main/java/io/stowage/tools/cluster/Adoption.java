@@ -7,6 +7,7 @@ import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.server.ServerException;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.join.ClusterIdentity;
 import io.stowage.server.cluster.log.LogCopy;
@@ -37,10 +38,12 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -363,8 +366,18 @@ final class Adoption {
                 : ServerSettings.limits(Settings.ofFile(ownFile));
         LimitsFile.write(merged, new SnapshotStore(from).initialLimits(written));
         final Settings sized = settings.with(limitsOf(written.max(ServerSettings.limits(settings))));
-        TemporaryMember.saveState(merged, sized, UUID.fromString(clusterId), null, false);
-        return merged;
+        final Set<Limits> tried = new HashSet<>(Set.of(limits(merged)));
+        while (true) {
+            try {
+                TemporaryMember.saveState(merged, sized, UUID.fromString(clusterId), null, false);
+                return merged;
+            } catch (final ToolException | ServerException stopped) {
+                // A member that finds other limits in the log records them for its next start.
+                if (!tried.add(limits(merged))) {
+                    throw stopped;
+                }
+            }
+        }
     }
 
     private String startMembers(

@@ -43,6 +43,17 @@ public final class MemberLimits {
         inEffect = initial;
     }
 
+    /** Raises configured limits that are below those of the data directory, because the log may need the rows. */
+    public static void keepRecorded(final ClusterMemberContext ctx) {
+        final Limits recorded = LimitsFile.read(ctx.directory());
+        final String higher = recorded == null ? "" : difference(recorded.max(ctx.limits()), ctx.limits());
+        if (recorded != null && !higher.isEmpty()) {
+            LoggerFactory.getLogger(MemberLimits.class)
+                    .warn("a cluster's limits cannot be lowered, so this member keeps {}", higher);
+            ctx.limits(recorded.max(ctx.limits()));
+        }
+    }
+
     public LoggedLimits inEffect() {
         return inEffect;
     }
@@ -58,10 +69,12 @@ public final class MemberLimits {
         inEffect = logged == null ? inEffect : logged;
         final String tooLow = difference(inEffect.tables().max(ctx.limits()), ctx.limits());
         if (!tooLow.isEmpty()) {
-            throw new ServerException("a cluster's limits cannot be lowered: this member needs at least " + tooLow);
+            store.recordInitialLimits(initial.tables());
+            LimitsFile.write(ctx.directory(), inEffect.tables().max(ctx.limits()));
+            throw new ServerException(
+                    "the cluster enforces " + tooLow + "; start this member again, and it uses those limits");
         }
-        final Limits recorded = Objects.requireNonNullElse(LimitsFile.read(ctx.directory()), ctx.limits());
-        LimitsFile.write(ctx.directory(), logged == null ? initial.tables() : recorded.max(ctx.limits()));
+        LimitsFile.write(ctx.directory(), logged == null ? initial.tables() : ctx.limits());
     }
 
     /** Returns the limits that follow from a proposal in the log. Throws if the log so far was replayed with others. */
