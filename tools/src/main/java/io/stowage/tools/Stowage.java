@@ -2,6 +2,7 @@ package io.stowage.tools;
 
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Invocation;
+import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.cli.Version;
 import io.stowage.tools.connect.OptionConverters;
@@ -67,6 +68,7 @@ public final class Stowage implements Runnable, Invocation {
 
     /** Runs one command and ends the process with its status. */
     public static void main(final String[] args) {
+        ProcessOutput.install();
         final int status = run(Terminal.ofProcess(), args);
         if (status == ExitCode.OK && Boolean.getBoolean(ClassCacheTraining.PROPERTY)) {
             ClassCacheTraining.train(args);

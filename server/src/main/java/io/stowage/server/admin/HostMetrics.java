@@ -12,6 +12,7 @@ import io.stowage.client.StowageException;
 import io.stowage.server.admin.ChunkMetric.Scope;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.encryption.Rejection;
+import io.stowage.server.lifecycle.QueuedOutput;
 import io.stowage.server.tls.TlsListener;
 import java.time.Instant;
 import java.util.List;
@@ -57,6 +58,7 @@ final class HostMetrics {
             page.add(Metrics.TLS_CA_EXPIRY, caExpiry == null ? 0 : (double) caExpiry.getEpochSecond());
             page.add(Metrics.RELOAD_FAILED, status.hasReloadFailed() ? 1 : 0);
             page.add(Metrics.STORAGE_DAMAGED, status.storage.isDamaged() ? 1 : 0);
+            page.add(Metrics.LOG_DROPPED, (double) QueuedOutput.droppedLines());
             addEncryption(page);
             if (counters != null) {
                 addCounters(page, counters);

@@ -31,6 +31,8 @@ public final class Metrics {
             "stowage_tls_connections",
             "open [TLS](../operating/tls.md) connections; 0 without a TLS listener");
 
+    static final Metric LOG_DROPPED =
+            host(Metric.Type.COUNTER, "stowage_log_lines_dropped", "log lines dropped because the output was blocked");
     static final Metric TLS_REFUSED = host(
             Metric.Type.COUNTER,
             "stowage_tls_refused",

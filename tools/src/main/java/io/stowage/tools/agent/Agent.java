@@ -6,6 +6,7 @@ import io.stowage.common.connect.NoAnswerException;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.ReadinessReporter;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
@@ -47,12 +48,12 @@ public final class Agent implements Runnable {
     @Override
     public void run() {
         Logs.toStandardError();
+        ProcessOutput.start();
 
         connect.directory().create();
         final Path directory = connect.directory().ofServerOrMember();
         final Hangup hangup = Hangup.listen();
         final Settings settings = settings(directory);
-        final Runnable flushLog = Logs.inBackground();
         try (Running running = Running.until(seconds, spec.commandLine());
                 ReadinessReporter readiness = ReadinessReporter.start()) {
             runConnected(directory, settings, hangup, running, readiness);
@@ -65,8 +66,6 @@ public final class Agent implements Runnable {
                     running.sleep(RECONNECT_INTERVAL_NS);
                 }
             }
-        } finally {
-            flushLog.run();
         }
     }
 

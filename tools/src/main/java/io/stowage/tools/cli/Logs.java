@@ -1,17 +1,18 @@
 package io.stowage.tools.cli;
 
-import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.ConsoleAppender;
-import ch.qos.logback.core.FileAppender;
-import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import io.stowage.server.audit.AuditLog;
+import java.io.FileNotFoundException;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * a live view. It is registered with Logback as a service, so that no configuration file has to be parsed at startup.
  */
 public final class Logs extends ContextAwareBase implements Configurator {
-    private static final int QUEUED_LINES = 4_096;
+
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS} %-5level %logger{0} - %msg%n%ex{short}";
 
     /** Instantiated by Logback. */
@@ -35,26 +36,7 @@ public final class Logs extends ContextAwareBase implements Configurator {
 
     /** Sends log output to standard error. */
     public static void toStandardError() {
-        final ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
-        console.setTarget("System.err");
-        start(console);
-    }
-
-    /** Moves the writing of log output to another thread. Lines are dropped while it is blocked. Run the result to flush and end the output. */
-    public static Runnable inBackground() {
-        final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        final Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        final AsyncAppender queue = new AsyncAppender();
-        queue.setContext(context);
-        queue.setNeverBlock(true);
-        queue.setQueueSize(QUEUED_LINES);
-        root.iteratorForAppenders().forEachRemaining(appender -> {
-            queue.addAppender(appender);
-            root.detachAppender(appender);
-        });
-        queue.start();
-        root.addAppender(queue);
-        return queue::stop;
+        start(System.err, ProcessOutput.blockingError());
     }
 
     /** Discards all further log output. */
@@ -66,33 +48,37 @@ public final class Logs extends ContextAwareBase implements Configurator {
 
     /** Sends log output to a file, so that it does not disturb a live view. */
     public static void toFile(final Path file) {
-        final FileAppender<ILoggingEvent> appender = new FileAppender<>();
-        appender.setFile(file.toString());
-        start(appender);
+        try {
+            final PrintStream stream = new PrintStream(new FileOutputStream(file.toFile(), true), true);
+            start(ProcessOutput.queued(stream), stream);
+        } catch (final FileNotFoundException unwritable) {
+            toStandardError();
+        }
     }
 
-    private static void start(final OutputStreamAppender<ILoggingEvent> appender) {
+    /** Audit lines bypass the queue: their thread has its own, and records a line as logged once this write returns. */
+    private static void start(final PrintStream lines, final PrintStream auditLines) {
         final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        final PatternLayoutEncoder encoder = new PatternLayoutEncoder() {
+        final PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        final Appender<ILoggingEvent> appender = new UnsynchronizedAppenderBase<>() {
             @Override
-            public byte[] encode(final ILoggingEvent event) {
-                return event.getLoggerName().equals(AuditLog.LOGGER_NAME)
-                        ? (event.getMessage() + '\n').getBytes(StandardCharsets.UTF_8)
-                        : super.encode(event);
+            protected void append(final ILoggingEvent event) {
+                if (event.getLoggerName().equals(AuditLog.LOGGER_NAME)) {
+                    auditLines.writeBytes((event.getMessage() + '\n').getBytes(StandardCharsets.UTF_8));
+
+                } else {
+                    lines.writeBytes(encoder.encode(event));
+                }
             }
         };
         encoder.setContext(context);
         encoder.setPattern(PATTERN);
         encoder.start();
         appender.setContext(context);
-        appender.setEncoder(encoder);
         appender.start();
         final Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.detachAndStopAllAppenders();
-        final SingleWriterAppender shared = new SingleWriterAppender(appender);
-        shared.setContext(context);
-        shared.start();
-        root.addAppender(shared);
+        root.addAppender(appender);
         root.setLevel(Level.WARN);
         context.getLogger("io.stowage").setLevel(Level.INFO);
         // Netty warns about every aborted connection; the listener logs a summary instead.

@@ -97,6 +97,7 @@ public final class Running implements AutoCloseable {
                 System.err.println(
                         "stowage: shutdown did not finish within " + CLOSE_LIMIT_SECONDS + " s; exiting anyway");
             }
+            ProcessOutput.drain();
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }

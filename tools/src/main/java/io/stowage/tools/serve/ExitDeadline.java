@@ -3,6 +3,7 @@ package io.stowage.tools.serve;
 import io.stowage.server.HostFailedException;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.Terminal;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,7 @@ final class ExitDeadline implements ErrorHandler, AutoCloseable {
                 terminal.error("stowage: the " + kind + " stopped: "
                         + String.valueOf(cause.getMessage()).replace('\n', ' '));
                 terminal.flush();
+                ProcessOutput.drain();
             } finally {
                 Runtime.getRuntime().halt(ExitCode.FAILED);
             }

@@ -9,6 +9,7 @@ import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.config.Key;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.ReadinessReporter;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
@@ -71,6 +72,7 @@ public final class Serve implements Runnable {
     @Override
     public void run() {
         Logs.toStandardError();
+        ProcessOutput.start();
         final Terminal terminal = Invocation.of(spec).terminal();
         if (configurationDirectory != null) {
             ConfigurationLinks.create(configurationDirectory, options.directory());

@@ -12,6 +12,7 @@ import io.stowage.server.StandaloneServer;
 import io.stowage.tools.agent.AgentOptions;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;
+import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.serve.Serve;
@@ -65,6 +66,7 @@ public final class Up implements Runnable {
         try (Running running = serverOptions.running();
                 StartupLock startup = StartupLock.acquire(directory)) {
             Logs.toFile(directory.resolve(LOG));
+            ProcessOutput.start();
             terminal.line("Starting on " + directory + " (log: " + LOG + " there)");
             terminal.flush();
             final StandaloneServer server = StandaloneServer.launch(ServerSettings.context(settings, directory));
