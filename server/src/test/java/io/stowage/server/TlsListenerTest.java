@@ -430,6 +430,24 @@ class TlsListenerTest {
     }
 
     @Test
+    void shouldEvictASessionOfTheClientThatHasTheMost() {
+        final StandaloneServer.Context ctx = context("shares", serverCertificate);
+        ctx.sessions().maxSessions(2);
+        try (StandaloneServer full = StandaloneServer.launch(ctx);
+                StowageClient oldest =
+                        StowageClient.connect(session(full, Role.EXTENT_MANAGER).senderId(1));
+                StowageClient _ =
+                        StowageClient.connect(session(full, Role.EXTENT_MANAGER).senderId(1));
+                StowageClient _ =
+                        StowageClient.connect(session(full, Role.EXTENT_MANAGER).senderId(2))) {
+            assertThat(awaitDisconnectReason(oldest)).contains("this client had the most");
+            assertThatThrownBy(() -> StowageClient.connect(
+                            session(full, Role.EXTENT_MANAGER).senderId(1)))
+                    .hasMessageContaining("limit of 2 sessions");
+        }
+    }
+
+    @Test
     void shouldTimeOutIdleClientsAndAnnounceShutdown() throws IOException {
         final StandaloneServer.Context ctx = context("impatient", serverCertificate);
         ctx.sessions().sessionTimeoutNs(TimeUnit.SECONDS.toNanos(4)).handshakeTimeoutNs(TimeUnit.SECONDS.toNanos(2));

@@ -100,7 +100,7 @@ public final class HttpsListener implements HttpsSide {
         final Request page = pages.match(request);
         if (page != null) {
             final Credentials.Authenticated reader = pages.authenticate(page, caller);
-            caller.admit();
+            admitConnection(caller, reader.client());
             final RequestQuota quota = pageQuotas.computeIfAbsent(
                     reader.roles().getFirst(), role -> new RequestQuota(limits, limits.requests()));
             return new Admitted(
@@ -109,14 +109,14 @@ public final class HttpsListener implements HttpsSide {
                     reader.roles(),
                     new RequestHead(request.method(), "", Map.of(), "", null),
                     request.uri(),
-                    quota.acquire(),
+                    quota.acquire(reader.client()),
                     sentAfterNs);
         }
         Credentials.refuseWebPages(request.headers());
         final Credentials.Authenticated sender =
                 credentials.authenticate(request.headers(), caller.address(), caller.certificate());
         final List<Role> roles = sender.roles();
-        caller.admit();
+        admitConnection(caller, sender.client());
         final RequestHead head = RequestHead.of(request);
         if (head.needsLeader() && !host.isLeading()) {
             throw redirectToLeader(request.uri());
@@ -124,7 +124,14 @@ public final class HttpsListener implements HttpsSide {
         final RequestQuota quota = head.isForEvents()
                 ? pollQuotas.computeIfAbsent(roles.getFirst(), role -> new RequestQuota(limits, EventFeed.MAX_POLLS))
                 : quotas.computeIfAbsent(roles.getFirst(), role -> new RequestQuota(limits, limits.requests()));
-        return new Admitted(null, sender.client(), roles, head, request.uri(), quota.acquire(), sentAfterNs);
+        return new Admitted(
+                null, sender.client(), roles, head, request.uri(), quota.acquire(sender.client()), sentAfterNs);
+    }
+
+    private static void admitConnection(final Caller caller, final AuthenticatedClient client) {
+        if (!caller.admit(client, 0, true)) {
+            throw Refused.busy("tls.max-connections are open");
+        }
     }
 
     /**
@@ -148,7 +155,7 @@ public final class HttpsListener implements HttpsSide {
     private ApiResponse route(final Admitted request, final byte[] body) {
         final Request page = request.page();
         if (page != null) {
-            return pages.answer(page, request.permit());
+            return pages.answer(request.client(), page, request.permit());
         }
         final RequestHead head = request.head();
         final ClusterRoute route = head.route();

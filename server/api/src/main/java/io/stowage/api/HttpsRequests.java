@@ -62,7 +62,8 @@ final class HttpsRequests {
                     isQuery || head.key().isEmpty()
                             ? session -> run(client, line, sessionKey, newExchange(session, sessionKey))
                             : session -> runOnce(client, line, sessionKey, head.key(), session);
-            final ApiResponse answer = sessions.with(sessionKey, isQuery ? System.nanoTime() : sentAfterNs, work);
+            final ApiResponse answer =
+                    sessions.with(client, sessionKey, isQuery ? System.nanoTime() : sentAfterNs, work);
             if (isQuery) {
                 permit.hold(answer.body().length);
             } else {

@@ -14,6 +14,7 @@ import io.stowage.server.http.Answer;
 import io.stowage.server.http.Request;
 import io.stowage.server.http.RequestDecoder;
 import io.stowage.server.http.Route;
+import io.stowage.server.session.AuthenticatedClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,7 +36,7 @@ final class PageRequests {
 
     private final DoorHost host;
     private final Credentials credentials;
-    private final Map<String, Semaphore> queues = new ConcurrentHashMap<>();
+    private final Map<String, RequestQuota> queues = new ConcurrentHashMap<>();
 
     PageRequests(final DoorHost host, final Credentials credentials) {
         this.host = host;
@@ -93,9 +93,10 @@ final class PageRequests {
     }
 
     /** Renders a page. It blocks, so must not run on the listener's thread. */
-    ApiResponse answer(final Request page, final RequestQuota.Permit permit) {
+    ApiResponse answer(final AuthenticatedClient client, final Request page, final RequestQuota.Permit permit) {
         try {
-            final Answer answer = render(Objects.requireNonNull(host.pages().get(page.path())), page);
+            final Answer answer =
+                    render(client, Objects.requireNonNull(host.pages().get(page.path())), page);
             final Map<String, String> headers = answer.headers(page.acceptsGzip()).stream()
                     .collect(Collectors.toMap(
                             Map.Entry::getKey, Map.Entry::getValue, (first, second) -> first + ", " + second));
@@ -110,19 +111,18 @@ final class PageRequests {
         }
     }
 
-    private Answer render(final Route route, final Request page) {
+    private Answer render(final AuthenticatedClient client, final Route route, final Request page) {
         final Answer atOnce = route.atOnce().apply(page);
         if (atOnce != null) {
             return atOnce;
         }
-        final Semaphore queue = queues.computeIfAbsent(page.path(), _ -> new Semaphore(route.maxWaiting()));
-        if (!queue.tryAcquire()) {
-            throw Refused.busy("too many requests wait for this page");
-        }
+        final RequestQuota.Permit turn = queues.computeIfAbsent(
+                        page.path(), _ -> new RequestQuota(HttpsLimits.DEFAULT, route.maxWaiting()))
+                .acquire(client);
         try {
             return route.page().apply(page);
         } finally {
-            queue.release();
+            turn.release();
         }
     }
 

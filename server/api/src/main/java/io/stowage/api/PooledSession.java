@@ -117,6 +117,7 @@ final class PooledSession implements AutoCloseable {
 
     private StowageClient connect() {
         openedNs = System.nanoTime();
+        host.awaitsEngine(true);
         final RelayedOrigins origins = host.context().sessions().relayedOrigins();
         final long ticket = origins.register(sessionKey.origin());
         try (AsyncConnect connect = StowageClient.asyncConnect(host.newSession(sessionKey.role())
@@ -188,6 +189,7 @@ final class PooledSession implements AutoCloseable {
             final int work = open.poll(take);
             final DirectBuffer taken = reply;
             if (taken != null) {
+                host.awaitsEngine(false);
                 reply = null;
                 return taken;
             }

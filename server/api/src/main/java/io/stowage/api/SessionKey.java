@@ -26,7 +26,7 @@ record SessionKey(Role role, int sender, ClientOrigin origin) {
     static SessionKey of(final AuthenticatedClient client, final Role role, final RequestLine line) {
         // Dashboards may be many, so their queries share one session.
         if (ClientOrigin.isAudited(role) && !(role == Role.READ_ONLY && Templates.isQuery(line.templateId()))) {
-            return new SessionKey(role, 0, ClientOrigin.ofTls(client, role));
+            return new SessionKey(role, 0, ClientOrigin.ofTls(client));
         }
         if (role != Role.EXTENT_MANAGER) {
             return new SessionKey(role, role == Role.CHUNK ? line.sender() : 0);

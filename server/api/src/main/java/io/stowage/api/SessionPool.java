@@ -1,6 +1,8 @@
 package io.stowage.api;
 
 import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.AuthenticatedClient;
+import io.stowage.server.session.Share;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +35,7 @@ final class SessionPool {
     private volatile boolean isStopping;
 
     private static final class PoolEntry {
+        final AuthenticatedClient owner;
         final PooledSession session;
         /** Orders the requests of a role and sender. */
         final ReentrantLock lock;
@@ -45,7 +48,8 @@ final class SessionPool {
 
         long usedNs;
 
-        PoolEntry(final PooledSession session, final ReentrantLock lock) {
+        PoolEntry(final AuthenticatedClient owner, final PooledSession session, final ReentrantLock lock) {
+            this.owner = owner;
             this.lock = lock;
             this.session = session;
         }
@@ -64,9 +68,12 @@ final class SessionPool {
      * @param sentAfterNs the earliest time at which the client can have sent the request.
      */
     ApiResponse with(
-            final SessionKey sessionKey, final long sentAfterNs, final Function<PooledSession, ApiResponse> work) {
+            final AuthenticatedClient client,
+            final SessionKey sessionKey,
+            final long sentAfterNs,
+            final Function<PooledSession, ApiResponse> work) {
         final List<PoolEntry> evicted = new ArrayList<>();
-        final PoolEntry pooled = acquire(sessionKey, evicted);
+        final PoolEntry pooled = acquire(client, sessionKey, evicted);
         try {
             evicted.forEach(SessionPool::end);
             if (!pooled.lock.tryLock(limits.timeout().toNanos(), TimeUnit.NANOSECONDS)) {
@@ -93,7 +100,8 @@ final class SessionPool {
         isStopping = true;
     }
 
-    private synchronized PoolEntry acquire(final SessionKey sessionKey, final List<PoolEntry> evicted) {
+    private synchronized PoolEntry acquire(
+            final AuthenticatedClient client, final SessionKey sessionKey, final List<PoolEntry> evicted) {
         if (isStopping) {
             throw Refused.busy("the server is stopping");
         }
@@ -105,7 +113,9 @@ final class SessionPool {
         if (pooled == null) {
             evictIfFull(sessionKey, evicted);
             pooled = new PoolEntry(
-                    new PooledSession(host, sessionKey, limits.timeout(), () -> isStopping), lockFor(sessionKey));
+                    client,
+                    new PooledSession(host, sessionKey, limits.timeout(), () -> isStopping),
+                    lockFor(sessionKey));
         }
         entries.putLast(sessionKey, pooled);
         pooled.users++;
@@ -122,18 +132,18 @@ final class SessionPool {
                 .orElseGet(() -> new ReentrantLock(true));
     }
 
+    /** Evicts an idle session of the client that has the most. If all those are in use, the pool grows for a while. */
     private void evictIfFull(final SessionKey sessionKey, final List<PoolEntry> evicted) {
         final List<Map.Entry<SessionKey, PoolEntry>> ofRole = entries.entrySet().stream()
                 .filter(entry -> entry.getKey().role() == sessionKey.role())
                 .toList();
         if (ofRole.size() >= limits.sessions()) {
-            final SessionKey oldest = ofRole.stream()
-                    .filter(entry -> entry.getValue().users == 0)
-                    .findFirst()
-                    .orElseThrow(() -> Refused.busy(
-                            ofRole.size() + " senders of this role have requests in progress, which is the limit"))
-                    .getKey();
-            evicted.add(entries.remove(oldest));
+            final var largest = Share.largestGroup(ofRole, entry -> entry.getValue().owner);
+            (largest.size() > 1 && ofRole.size() < 2 * limits.requests() ? largest : ofRole)
+                    .stream()
+                            .filter(entry -> entry.getValue().users == 0)
+                            .findFirst()
+                            .ifPresent(oldest -> evicted.add(entries.remove(oldest.getKey())));
         }
     }
 

@@ -733,6 +733,27 @@ class HttpsListenerTest {
     }
 
     @Test
+    void shouldLeaveAClientItsRequestsAndSessionWhileAnotherOfItsRoleTakesAll() {
+        setLimits(2, 1 << 20, 3, LONG, LONG);
+        final Authority.Issued files = authority.client("extent-manager");
+        final RawHttpsClient modest = closeAfterTest(new RawHttpsClient(
+                new TlsFiles(authority.ca(), files.certificate(), files.key()).read(), server.port()));
+        modest.post(connectEm(21, 1));
+        modest.post("{\"command\":\"reportSpaceBegin\",\"em\":21,\"version\":1}");
+
+        final RawHttpsClient greedy = connect();
+        for (int em = 100; em < 104; em++) {
+            greedy.post(reserve(em, 1, 1), manager);
+        }
+        announceBody(manager, HttpsLimits.DEFAULT.bodyBytes(), 100);
+        announceBody(manager, HttpsLimits.DEFAULT.bodyBytes(), 100);
+        announceBody(manager, 1, 503);
+
+        final String rows = "{\"command\":\"reportSpaceRows\",\"em\":21,\"version\":1,\"rows\":[]}";
+        assertThat(modest.post(rows + " ".repeat(20_000)).statusAndResult()).isEqualTo("200 OK");
+    }
+
+    @Test
     void shouldRefuseAnOversizedBodyWhileItIsStillBeingSent() {
         final byte[] body = new byte[HttpsLimits.DEFAULT.bodyBytes() + 1];
 

@@ -24,7 +24,7 @@ public final class HostStatus {
     private volatile BooleanSupplier hasReloadFailed = () -> false;
     private volatile BooleanSupplier isLeading = () -> false;
     private volatile BooleanSupplier isStarting = () -> true;
-    private volatile BooleanSupplier isStalled = () -> false;
+    private volatile Supplier<String> stalledStage = () -> "";
     private volatile LongSupplier overflowCount = () -> 0;
     volatile @Nullable EmbeddedDriver driver;
     private volatile @Nullable ServerCounters counters;
@@ -71,9 +71,9 @@ public final class HostStatus {
         return isStarting.getAsBoolean();
     }
 
-    /** Sets the test for whether the engine thread is blocked, in which case the host is not ready. */
-    public void stallsWhen(final BooleanSupplier value) {
-        isStalled = value;
+    /** Sets the source of the stalled stage that keeps the host from serving; it is empty if there is none. */
+    public void stalledAt(final Supplier<String> value) {
+        stalledStage = value;
     }
 
     /** Sets the counters. A member gets new ones each time it rejoins its cluster. */
@@ -158,9 +158,8 @@ public final class HostStatus {
         if (fault != null) {
             return "a restart, because it has stopped: " + fault.getMessage();
         }
-        return isStalled.getAsBoolean()
-                ? "the engine's thread, which is blocked; check the disk"
-                : notReadyReason.get();
+        final String stalled = stalledStage.get();
+        return stalled.isEmpty() ? notReadyReason.get() : stalled;
     }
 
     @Nullable

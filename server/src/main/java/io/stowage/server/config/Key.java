@@ -115,7 +115,7 @@ public enum Key {
             "tls.max-connections",
             count(16_384),
             Range.positive("tls.max-connections"),
-            "Maximum open TLS connections."),
+            "Maximum authenticated TLS connections. At the limit, the client with the most loses one."),
 
     SESSION_TIMEOUT(
             "session.timeout",

@@ -5,6 +5,7 @@ import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.ConnectRequestDecoder;
 import io.stowage.codecs.DatagramDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.RegisterChunkReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
@@ -152,7 +153,7 @@ final class DatagramSessions implements MessageHandler {
         final byte[] nonce = nonces.of(from, claim, period);
         final Refusal refusal = admission.onDatagramProof(
                 from.getAddress().isLoopbackAddress(), nonce, answer, host.isServing(), byId.size(), maxSessions);
-        if (refusal != null) {
+        if (refusal != null && refusal.reason() != Reason.TOO_MANY_SESSIONS) {
             sendVerdict(from, claim, 0, refusal);
             return true;
         }
@@ -165,6 +166,15 @@ final class DatagramSessions implements MessageHandler {
                 .clients()
                 .add(answer.identity(), Role.CHUNK, from.getAddress().getHostAddress());
         final DatagramSession session = new DatagramSession(id, claim.sender(), seal, client, from, nowNs);
+        if (refusal != null) {
+            final DatagramSession victim = client.share(claim.sender())
+                    .victimAmong(byId.values(), each -> each.client.share(each.sender), false);
+            if (victim == null) {
+                sendVerdict(from, claim, 0, refusal);
+                return true;
+            }
+            forget(byAddress.remove(victim.address));
+        }
         forget(byAddress.put(from, session));
         byId.put(id, session);
         sendVerdict(from, claim, id, null);

@@ -2,7 +2,9 @@ package io.stowage.server.door;
 
 import io.netty.channel.Channel;
 import io.stowage.codecs.Role;
+import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.ClientIdentity;
+import io.stowage.server.session.Share;
 import io.stowage.server.tls.Connections;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,7 +41,12 @@ public final class Caller {
 
     /** Marks the connection as authenticated, which exempts it from the limits on unauthenticated ones. */
     public void admit() {
-        connections.admit(this);
+        connections.admit(this, new Share(Role.NULL_VAL, address, 0), null);
+    }
+
+    /** Marks the connection as a client's, or returns false if the connection limit does not allow it. */
+    public boolean admit(final AuthenticatedClient client, final int sender, final boolean isHttps) {
+        return connections.admit(this, client.share(sender), isHttps ? client : null);
     }
 
     public void certificate(final ClientIdentity identity) {

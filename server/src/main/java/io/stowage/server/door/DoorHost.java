@@ -91,6 +91,7 @@ public final class DoorHost implements AutoCloseable {
     private final @Nullable ChunkWay chunks;
     private final ErrorHandler errors;
     private volatile int port;
+    private volatile boolean awaitsEngine;
     private volatile Map<String, Route> pages = Map.of();
     private volatile @Nullable EventHistory events;
     private @Nullable Aeron aeron;
@@ -207,6 +208,17 @@ public final class DoorHost implements AutoCloseable {
                         ctx.sessions().sessionTimeoutNs() / 4))
                 .errorHandler(errors)
                 .secretSupplier(ctx.sessions().access()::relaySecret);
+    }
+
+    /** Returns whether an internal session was requested, and none has opened or received a reply since. */
+    public boolean awaitsEngine() {
+        return awaitsEngine;
+    }
+
+    public void awaitsEngine(final boolean value) {
+        if (awaitsEngine != value) {
+            awaitsEngine = value;
+        }
     }
 
     public @Nullable ChunkWay chunks() {

@@ -25,6 +25,7 @@ import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.lifecycle.ServerErrorLog;
+import io.stowage.server.lifecycle.ServingChecks;
 import io.stowage.server.lifecycle.StallWatch;
 import io.stowage.server.session.SecretsWatch;
 import io.stowage.server.snapshot.DiskSpace;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -61,6 +63,7 @@ public final class Host {
     private final AuthenticationMonitor authenticationMonitor;
     private final DiskFaults diskFaults;
     private final DiskSpace disk;
+    private final ServingChecks checks;
     private @Nullable AdminServer admin;
     private @Nullable AuditLog auditLog;
     private Map<String, Route> pages = Map.of();
@@ -74,6 +77,8 @@ public final class Host {
         this.diskFaults = new DiskFaults(ctx.directory());
         this.disk = new DiskSpace(ctx.directory(), ctx.journal(), ctx.snapshots(), ctx instanceof ClusterMemberContext);
         this.authenticationMonitor = new AuthenticationMonitor(ctx.sessions(), errors);
+        this.checks = new ServingChecks(
+                cause -> errors.onError(diagnose("it cannot serve, and gave up waiting for " + cause)));
         status.reloadFailsWhen(() -> authenticationMonitor.credentials().hasReloadFailed());
     }
 
@@ -145,9 +150,11 @@ public final class Host {
      * Starts to reclaim disk space and to watch the engine's thread.
      *
      * @param progress  any number that keeps changing while that thread is healthy.
+     * @param isBusy    whether a backlog or slow disks explain a stall in the {@link #checks}.
      * @param onFailure stops the host; called with the first {@link HostFailedException} that any part reports, or has reported.
      */
-    public void supervise(final LongSupplier progress, final Consumer<HostFailedException> onFailure) {
+    public void supervise(
+            final LongSupplier progress, final BooleanSupplier isBusy, final Consumer<HostFailedException> onFailure) {
         errors.onFailure(failure -> {
             if (!isClosing) {
                 onFailure.accept(failure);
@@ -158,8 +165,12 @@ public final class Host {
                 progress,
                 () -> errors.onError(diagnose("the engine's thread has been blocked for "
                         + StallWatch.TIMEOUTS_UNTIL_STOP * timeoutMs + " ms; check the disk")));
-        status.stallsWhen(stalls::isStalled);
-        repeat("stowage-stall-watch", Math.ceilDiv(timeoutMs, StallWatch.CHECKS_PER_TIMEOUT), stalls::check);
+        status.stalledAt(
+                () -> stalls.isStalled() ? "the engine's thread, which is blocked; check the disk" : checks.cause());
+        repeat("stowage-stall-watch", Math.ceilDiv(timeoutMs, StallWatch.CHECKS_PER_TIMEOUT), () -> {
+            stalls.check();
+            checks.check(isClosing || stalls.isStalled() || isBusy.getAsBoolean());
+        });
         repeat("stowage-disk-space", SPACE_CHECK_INTERVAL_MS, disk::reclaim);
     }
 
@@ -206,6 +217,10 @@ public final class Host {
         return Objects.requireNonNull(auditLog);
     }
 
+    public ServingChecks checks() {
+        return checks;
+    }
+
     public DiskSpace disk() {
         return disk;
     }
@@ -237,6 +252,7 @@ public final class Host {
             final TlsListener listener = keep(TlsListener.open(endpoint.address(), listenerContext));
             authenticationMonitor.watch(listener);
             status.tls(listener);
+            listener.addTo(checks);
         }
     }
 

@@ -18,7 +18,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.stowage.server.http.Connection.State;
-import java.net.InetAddress;
+import io.stowage.server.session.Share;
 import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -232,21 +232,11 @@ final class PortLoop {
     private void trim(final Predicate<Connection> kind, final int limit) {
         final List<Connection> held = new ArrayList<>(connections);
         held.removeIf(each -> !each.isOpen() || !kind.test(each));
-        if (held.size() <= limit) {
-            return;
-        }
-        final Map<InetAddress, Integer> counts = new HashMap<>();
-        held.forEach(each -> counts.merge(each.caller(), 1, Integer::sum));
         while (held.size() > limit) {
-            Connection worst = held.getFirst();
-            for (final Connection each : held) {
-                final int more = counts.getOrDefault(each.caller(), 0) - counts.getOrDefault(worst.caller(), 0);
-                if (more > 0 || (more == 0 && each.lastProgressNs() - worst.lastProgressNs() < 0)) {
-                    worst = each;
-                }
-            }
+            held.sort((one, other) -> Long.signum(one.lastProgressNs() - other.lastProgressNs()));
+            final Connection worst =
+                    Share.largestGroup(held, Connection::caller).getFirst();
             held.remove(worst);
-            counts.merge(worst.caller(), -1, Integer::sum);
             evict(worst, "too many connections");
         }
     }

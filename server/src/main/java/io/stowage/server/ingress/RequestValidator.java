@@ -37,7 +37,7 @@ public final class RequestValidator {
     private static final int CORRELATION_OFFSET =
             SBE_HEADER_LENGTH + CommandHeaderDecoder.correlationIdEncodingOffset();
     private static final int KEPT_ALIVE_OFFSET = SBE_HEADER_LENGTH + KeepAliveDecoder.chunkEncodingOffset();
-    private static final int ANSWERABLE_LENGTH = CORRELATION_OFFSET + Long.BYTES;
+    public static final int ANSWERABLE_LENGTH = CORRELATION_OFFSET + Long.BYTES;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandHeaderDecoder command = new CommandHeaderDecoder();

@@ -31,6 +31,10 @@ public final class AuthenticatedClient {
         return key.identity();
     }
 
+    public Share share(final int sender) {
+        return new Share(role(), this, sender);
+    }
+
     public Role role() {
         return key.role();
     }

@@ -23,9 +23,9 @@ public final class ClientOrigin {
                 Arrays.copyOf(canonical(address).getBytes(StandardCharsets.UTF_8), AuditClientEncoder.addressLength());
     }
 
-    /** Returns the origin of a client of the TLS listener, or {@link #UNKNOWN} if it acts in a role that is not audited. */
-    public static ClientOrigin ofTls(final AuthenticatedClient client, final Role role) {
-        return isAudited(role) ? new ClientOrigin(client.identity().name(), client.address()) : UNKNOWN;
+    /** Returns the origin of a client of the TLS listener. */
+    public static ClientOrigin ofTls(final AuthenticatedClient client) {
+        return new ClientOrigin(client.identity().name(), client.address());
     }
 
     /** Returns this origin if it is known, or else that of an Aeron client, whose address is empty if it uses shared memory. */

@@ -34,6 +34,8 @@ public enum EndReason {
     /** The client read its replies too slowly. */
     TOO_SLOW(ResultCode.BUSY, Reason.LIMIT_REACHED, "replies were not consumed fast enough; poll more often"),
 
+    /** The session limit was reached, and another client had a smaller share. */
+    EVICTED(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, "the session limit is reached, and this client had the most"),
     /** The secret with which the client authenticated was removed or revoked. */
     SECRET_INVALID(
             ResultCode.CONFLICT,

@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Passes a TLS client's origin to the internal session that relays its commands. The listener registers the origin while that session connects, and sends the
- * random ticket as its incarnation, which the audited roles do not use. Thread-safe.
+ * random ticket as its incarnation, which does not reach the engine. Thread-safe.
  */
 public final class RelayedOrigins {
     private final Map<Long, ClientOrigin> pending = new ConcurrentHashMap<>();

@@ -86,6 +86,10 @@ public final class Session implements SessionIdentity {
         clientOrigin = value;
     }
 
+    Share share() {
+        return new Share(role(), clientOrigin, sender());
+    }
+
     Origin origin() {
         return origin;
     }

@@ -1,6 +1,9 @@
 package io.stowage.server.session;
 
+import io.stowage.codecs.CredentialKind;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.wire.SessionProof;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a standalone server's handshakes: request, challenge and proof. {@link Admission} decides, and the result is
@@ -51,7 +54,8 @@ final class SessionGate {
         }
         final Refusal refusal = admission.onRequest(attempt.claim(), attempt.isLocal(), table);
         final Session session = new Session(table.nextId(), origin, attempt, memory);
-        if (refusal != null) {
+        // The credential is not known yet, and nothing is evicted before the proof.
+        if (refusal != null && victimFor(attempt, CredentialKind.NONE, refusal) == null) {
             settings.refusals().note(attempt.claim(), attempt.source(), refusal);
             session.refuse(refusal);
         }
@@ -71,17 +75,37 @@ final class SessionGate {
             return;
         }
         final ConnectAttempt attempt = session.attempt();
-        final Refusal refusal = admission.onProof(attempt.claim(), attempt.isLocal(), session.nonce(), answer, table);
+        Refusal refusal = admission.onProof(attempt.claim(), attempt.isLocal(), session.nonce(), answer, table);
+        final Session victim =
+                refusal == null ? null : victimFor(attempt, answer.identity().kind(), refusal);
+        if (victim != null) {
+            supervisor.end(victim, EndReason.EVICTED, nowNs);
+            refusal = null;
+        }
         settings.refusals().note(attempt.claim(), attempt.source(), refusal);
         if (refusal == null) {
             session.onFrameReceived(nowNs);
             session.client(settings.access().clients().add(answer.identity(), session.role(), attempt.source()));
-            session.clientOrigin(settings.relayedOrigins()
-                    .of(attempt.claim().incarnation(), answer.identity().kind())
-                    .orAeron(attempt.source()));
+            session.clientOrigin(originOf(attempt, answer.identity().kind()));
             supervisor.open(session);
         } else {
             supervisor.refuse(session, refusal, nowNs);
         }
+    }
+
+    private ClientOrigin originOf(final ConnectAttempt attempt, final CredentialKind credential) {
+        return settings.relayedOrigins()
+                .of(attempt.claim().incarnation(), credential)
+                .orAeron(attempt.source());
+    }
+
+    /** Returns the session whose eviction would avoid a refusal, or null. */
+    private @Nullable Session victimFor(final ConnectAttempt attempt, final CredentialKind kind, final Refusal why) {
+        if (why.reason() != Reason.TOO_MANY_SESSIONS) {
+            return null;
+        }
+        final ClientClaim claim = attempt.claim();
+        final Share share = new Share(claim.role(), originOf(attempt, kind), claim.sender());
+        return SessionQuotas.victimFor(share, settings.maxSessions(), table.open(), Session::share);
     }
 }

@@ -1,7 +1,11 @@
 package io.stowage.server.session;
 
 import io.stowage.codecs.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Divides the session limit among roles, so that one role cannot lock out the others. Any one role may use the whole
@@ -52,6 +56,21 @@ public final class SessionQuotas {
         }
         final int ofOperators = Math.min(openOf.applyAsInt(Role.OPERATOR), RESERVED_FOR_OPERATORS);
         return open - ofOperators + kept < withReserves(maxSessions);
+    }
+
+    /** Returns the session to close for a client whose role has no capacity, or null if the client must be refused. */
+    public static <T extends SessionIdentity> @Nullable T victimFor(
+            final Share client, final int maxSessions, final List<T> open, final Function<T, Share> shareOf) {
+        final Map<Role, List<T>> roles = Share.group(open, SessionIdentity::role);
+        final List<T> candidates = open.stream()
+                .filter(each -> each.role() == client.role()
+                        || hasCapacity(
+                                client.role(),
+                                maxSessions,
+                                open.size() - 1,
+                                role -> roles.getOrDefault(role, List.of()).size() - (role == each.role() ? 1 : 0)))
+                .toList();
+        return client.victimAmong(candidates, shareOf, false);
     }
 
     /**

@@ -2,12 +2,13 @@ package io.stowage.server.session;
 
 import io.stowage.codecs.Role;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A standalone server's sessions that are not closed. Confined to the server thread; reads do not allocate. */
+/** A standalone server's sessions that are not closed. Confined to the server thread; lookups do not allocate. */
 public final class SessionTable implements Admission.OpenSessions {
     private final Long2ObjectHashMap<Session> byId = new Long2ObjectHashMap<>();
     private final List<Session> all = new ArrayList<>();
@@ -34,22 +35,14 @@ public final class SessionTable implements Admission.OpenSessions {
 
     @Override
     public int openCount() {
-        int count = 0;
-        for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).isOpen()) {
-                count++;
-            }
-        }
-        return count;
+        return (int) all.stream().filter(Session::isOpen).count();
     }
 
     @Override
     public int openCount(final Role role) {
-        int count = 0;
-        for (int i = 0; i < all.size(); i++) {
-            count += all.get(i).isOpen() && all.get(i).role() == role ? 1 : 0;
-        }
-        return count;
+        return (int) all.stream()
+                .filter(each -> each.isOpen() && each.role() == role)
+                .count();
     }
 
     /**
@@ -67,6 +60,14 @@ public final class SessionTable implements Admission.OpenSessions {
      */
     public long nextId() {
         return lastId.incrementAndGet();
+    }
+
+    /** Returns a new list of the open sessions, oldest first. */
+    List<Session> open() {
+        return all.stream()
+                .filter(Session::isOpen)
+                .sorted(Comparator.comparingLong(Session::id))
+                .toList();
     }
 
     void add(final Session session) {

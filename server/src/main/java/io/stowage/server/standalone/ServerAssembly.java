@@ -195,7 +195,7 @@ public final class ServerAssembly implements AutoCloseable {
             journal.giveUp();
             agent.end(failure);
         });
-        host.supervise(invoker == null ? agent::progress : System::nanoTime, failure -> {
+        host.supervise(invoker == null ? agent::progress : System::nanoTime, () -> invoker != null, failure -> {
             agent.end(failure);
             ctx.terminationHook().run();
         });

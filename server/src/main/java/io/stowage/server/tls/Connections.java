@@ -2,93 +2,136 @@ package io.stowage.server.tls;
 
 import io.netty.channel.Channel;
 import io.stowage.server.door.Caller;
-import java.net.InetAddress;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import io.stowage.server.session.AccessControl;
+import io.stowage.server.session.AuthenticatedClient;
+import io.stowage.server.session.Share;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks and limits the TLS listener's connections. Unauthenticated connections have lower limits and a timeout, and
- * the oldest is evicted for a new one, so that they cannot lock out legitimate clients. Confined to the listener
- * thread.
+ * Tracks and limits the TLS listener's connections. Unauthenticated ones have a table of their own, so a client can
+ * always say who it is, and then claim its {@link Share}. Confined to the listener thread.
  */
 public final class Connections {
-    static final int MAX_UNAUTHENTICATED = 1_024;
-    static final int MAX_UNAUTHENTICATED_PER_ADDRESS = 128;
+    /** Netty accepts up to 16 connections at once. */
+    static final int MAX_UNAUTHENTICATED = 1_024 - 16;
 
-    /** A connection younger than this is not evicted. Otherwise, no handshake would complete under heavy load. */
+    /** A client has this long for each step of its handshake before it may be evicted. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How long a revoked HTTPS client keeps its connections, on which it can learn the reason. */
+    private static final long REVOKED_NS = TimeUnit.SECONDS.toNanos(3);
+
     private final int maxConnections;
-    private final Set<Caller> all = new LinkedHashSet<>();
-    private final SequencedSet<Caller> unauthenticated = new LinkedHashSet<>();
-    private final Map<InetAddress, SequencedSet<Caller>> unauthenticatedByAddress = new HashMap<>();
+    private final Map<Caller, Handshake> unauthenticated = new LinkedHashMap<>();
+
+    /** In the order of their last HTTPS request, or else of their authentication. */
+    private final Map<Caller, Admitted> authenticated = new LinkedHashMap<>();
+
+    private List<Admitted> revoked = List.of();
+    private long sweptNs = System.nanoTime();
+
+    private record Handshake(Caller caller, int steps, long sinceNs, boolean isQueued) {
+        List<Object> kind() {
+            return List.of(caller.address(), caller.certificate().key(), steps);
+        }
+    }
+
+    private record Admitted(
+            Caller caller, Share share, @Nullable AuthenticatedClient https) {}
 
     Connections(final int maxConnections) {
         this.maxConnections = maxConnections;
     }
 
     int size() {
-        return all.size();
+        return unauthenticated.size() + authenticated.size();
     }
 
-    /**
-     * Registers a new connection as unauthenticated. At a connection limit, it first closes the oldest unauthenticated
-     * connection counted there, or returns null if there is none that is a second old.
-     */
-    @Nullable
     Caller register(final Channel channel, final long nowNs) {
         final Caller caller = new Caller(this, channel, nowNs);
-        final SequencedSet<Caller> sameAddress = unauthenticatedByAddress.get(caller.address());
-        if (sameAddress != null
-                && sameAddress.size() >= MAX_UNAUTHENTICATED_PER_ADDRESS
-                && !evictOldest(sameAddress, nowNs)) {
-            return null;
-        }
-        if ((unauthenticated.size() >= MAX_UNAUTHENTICATED || all.size() >= maxConnections)
-                && !evictOldest(unauthenticated, nowNs)) {
-            return null;
-        }
-        all.add(caller);
-        unauthenticated.add(caller);
-        unauthenticatedByAddress
-                .computeIfAbsent(caller.address(), address -> new LinkedHashSet<>())
-                .add(caller);
+        unauthenticated.put(caller, new Handshake(caller, 0, nowNs, false));
         final var _ = channel.closeFuture().addListener(closed -> unregister(caller));
         return caller;
     }
 
-    public void admit(final Caller caller) {
-        if (unauthenticated.remove(caller)) {
-            unauthenticatedByAddress.computeIfPresent(caller.address(), (address, sameAddress) -> {
-                sameAddress.remove(caller);
-                return sameAddress.isEmpty() ? null : sameAddress;
-            });
+    /** Records that a step of a handshake was queued for the handshake thread, or is done. */
+    void onHandshakeStep(final Caller caller, final boolean isQueued, final long nowNs) {
+        unauthenticated.computeIfPresent(caller, (_, last) -> new Handshake(caller, last.steps() + 1, nowNs, isQueued));
+    }
+
+    /** Returns how many handshakes from the address of a new connection wait for the handshake thread. */
+    long queuedHandshakes(final Channel channel) {
+        final var address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+        return unauthenticated.values().stream()
+                .filter(each -> each.isQueued && each.caller.address().equals(address))
+                .count();
+    }
+
+    /**
+     * Returns whether more connections may be accepted. A full table evicts from the largest group with the same
+     * address, certificate and handshake step, which singles out a faulty client even among others at its address.
+     */
+    boolean makeSpace(final long nowNs) {
+        while (unauthenticated.size() >= MAX_UNAUTHENTICATED) {
+            final Handshake oldest = Share.largestGroup(unauthenticated.values(), Handshake::kind)
+                    .getFirst();
+            if (oldest.isQueued || nowNs - oldest.sinceNs < GRACE_NS) {
+                return false;
+            }
+            close(oldest.caller);
         }
+        return true;
+    }
+
+    /**
+     * Counts a connection as authenticated, or returns false if the table is full and no other may be evicted.
+     *
+     * @param https the client of an HTTPS connection, which may also replace its own least recently used one.
+     */
+    public boolean admit(final Caller caller, final Share share, final @Nullable AuthenticatedClient https) {
+        if (!unauthenticated.containsKey(caller) && authenticated.remove(caller) == null) {
+            return false;
+        }
+        if (authenticated.size() >= maxConnections) {
+            final Admitted victim = share.victimAmong(authenticated.values(), Admitted::share, https != null);
+            if (victim == null) {
+                return false;
+            }
+            close(victim.caller());
+        }
+        unauthenticated.remove(caller);
+        authenticated.put(caller, new Admitted(caller, share, https));
+        return true;
     }
 
     /** Closes the unauthenticated connections that were accepted before the given time. */
     void closeUnauthenticated(final long beforeNs) {
-        while (!unauthenticated.isEmpty() && unauthenticated.getFirst().acceptedNs() - beforeNs < 0) {
-            close(unauthenticated.getFirst());
+        List.copyOf(unauthenticated.keySet()).stream()
+                .filter(each -> each.acceptedNs() - beforeNs < 0)
+                .forEach(this::close);
+    }
+
+    /** Closes the HTTPS connections whose credentials were invalid in two sweeps in a row. */
+    void closeRevoked(final AccessControl access, final long nowNs) {
+        if (nowNs - sweptNs >= REVOKED_NS) {
+            sweptNs = nowNs;
+            revoked.stream()
+                    .filter(each -> each.equals(authenticated.get(each.caller)))
+                    .forEach(each -> close(each.caller));
+            revoked = authenticated.values().stream()
+                    .filter(each -> each.https != null && access.check(each.https) != null)
+                    .toList();
         }
     }
 
     void closeAll() {
-        List.copyOf(all).forEach(this::close);
-    }
-
-    private boolean evictOldest(final SequencedSet<Caller> among, final long nowNs) {
-        if (among.isEmpty() || nowNs - among.getFirst().acceptedNs() < GRACE_NS) {
-            return false;
-        }
-        close(among.getFirst());
-        return true;
+        List.copyOf(unauthenticated.keySet()).forEach(this::close);
+        List.copyOf(authenticated.keySet()).forEach(this::close);
     }
 
     private void close(final Caller caller) {
@@ -97,7 +140,7 @@ public final class Connections {
     }
 
     private void unregister(final Caller caller) {
-        admit(caller);
-        all.remove(caller);
+        unauthenticated.remove(caller);
+        authenticated.remove(caller);
     }
 }

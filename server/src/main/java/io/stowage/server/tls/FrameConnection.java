@@ -258,12 +258,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Marks the connection as authenticated, once any of its sessions is. This lifts the frame size limit, timeout and
-     * eviction that apply to unauthenticated connections.
+     * Marks the connection as authenticated, once any of its sessions is. This lifts the frame size limit.
      */
     void markAuthenticated() {
         isAuthenticated = true;
-        caller.admit();
     }
 
     void open(final TlsClientSession session, final int maxFrameLength) {
@@ -299,7 +297,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void close(final Refusal why) {
+    void close(final Refusal why) {
         if (sessions.isEmpty()) {
             handshakes.sendSessionEvent(this, null, why);
         }

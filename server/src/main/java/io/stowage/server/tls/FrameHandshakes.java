@@ -132,6 +132,11 @@ final class FrameHandshakes {
                             identity,
                             session.claim.role(),
                             connection.caller().address().getHostAddress());
+            if (!connection.caller().admit(session.client, session.claim.sender(), false)) {
+                connection.close(
+                        new Refusal(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, "tls.max-connections are open"));
+                return;
+            }
             connection.markAuthenticated();
             server.connect(session);
         }

@@ -5,8 +5,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.stowage.server.door.Caller;
 import io.stowage.server.http.HttpPipeline;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Handles a client's half-close, ahead of the TLS handler: an HTTP connection still sends its response, and any other
@@ -16,11 +18,13 @@ import java.util.concurrent.Executor;
 final class HalfClose extends ChannelInboundHandlerAdapter implements Executor {
     private final Channel channel;
     private final Executor handshakes;
+    private final Consumer<Boolean> onQueued;
     private int runningTasks;
     private boolean isPending;
 
-    HalfClose(final Channel channel, final Executor handshakes) {
-        this.channel = channel;
+    HalfClose(final Caller caller, final Connections connections, final Executor handshakes) {
+        this.onQueued = isQueued -> connections.onHandshakeStep(caller, isQueued, System.nanoTime());
+        this.channel = caller.channel();
         this.handshakes = handshakes;
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
@@ -33,7 +37,9 @@ final class HalfClose extends ChannelInboundHandlerAdapter implements Executor {
     public void execute(final Runnable task) {
         handshakes.execute(() -> {
             try {
-                task.run();
+                if (channel.isOpen()) {
+                    task.run();
+                }
             } finally {
                 if (!channel.eventLoop().isShuttingDown()) {
                     channel.eventLoop().execute(this::onTaskDone);
@@ -41,6 +47,7 @@ final class HalfClose extends ChannelInboundHandlerAdapter implements Executor {
             }
         });
         runningTasks++;
+        onQueued.accept(true);
     }
 
     @Override
@@ -55,6 +62,7 @@ final class HalfClose extends ChannelInboundHandlerAdapter implements Executor {
 
     private void onTaskDone() {
         runningTasks--;
+        onQueued.accept(runningTasks > 0);
         decide();
     }
 

@@ -10,6 +10,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.engine.Engine;
 import io.stowage.server.door.DoorHost;
+import io.stowage.server.ingress.RequestValidator;
 import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ClientOrigin;
 import io.stowage.server.session.Refusal;
@@ -30,12 +31,16 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
      */
     private static final int DRAIN_INTERVAL = 8;
 
+    /** Further queries wait in the client's socket, where they delay no other client. */
+    private static final int MAX_QUERIES = 512;
+
     private final TlsClientSession session;
     private final DoorHost host;
     private final long ticket;
     private final AsyncConnect connect;
     private @Nullable StowageClient client;
     private int unanswered;
+    private int queries;
     private boolean hasOffered;
     private boolean isClosed;
 
@@ -46,7 +51,8 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
         this.ticket = host.context()
                 .sessions()
                 .relayedOrigins()
-                .register(ClientOrigin.ofTls(Objects.requireNonNull(session.client), claim.role()));
+                .register(ClientOrigin.ofTls(Objects.requireNonNull(session.client)));
+        host.awaitsEngine(true);
         // This incarnation does not reach the engine: each command carries the client's own.
         try {
             this.connect = StowageClient.asyncConnect(
@@ -93,6 +99,7 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
                 return 0;
             }
             client = opened;
+            host.awaitsEngine(false);
             releaseTicket();
             session.connection.open(session, opened.maxFrameLength());
         } catch (final StowageException refused) {
@@ -123,6 +130,8 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
         }
         if (unanswered > 0 && Templates.isReply(Engine.templateId(buffer, offset, length))) {
             unanswered--;
+            queries = Math.max(0, queries - 1);
+            host.awaitsEngine(false);
         }
         session.connection.send(session.stream, buffer, offset, length);
         return true;
@@ -134,8 +143,14 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
             session.connection.end(session, FrameServer.LEADERSHIP_LOST);
             return true;
         }
+        final boolean isQuery = Templates.isQuery(Engine.templateId(buffer, offset, length));
+        // A client that does not read is not held back, so that its reply queue overflows.
+        if (isQuery && queries >= MAX_QUERIES && session.connection.isWritable()) {
+            return false;
+        }
         final long result = client == null ? OfferCode.NOT_CONNECTED : client.offer(buffer, offset, length);
         hasOffered = true;
+        queries += isQuery && result > 0 && length >= RequestValidator.ANSWERABLE_LENGTH ? 1 : 0;
 
         if (result > 0 && ++unanswered % DRAIN_INTERVAL == 0) {
             poll();

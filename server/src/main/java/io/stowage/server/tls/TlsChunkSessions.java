@@ -5,9 +5,12 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.door.DoorHost;
+import io.stowage.server.session.EndReason;
 import io.stowage.server.session.Refusal;
+import io.stowage.server.session.Share;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -43,6 +46,10 @@ final class TlsChunkSessions implements MessageHandler {
 
         ChunkSession(final TlsClientSession session) {
             this.session = session;
+        }
+
+        Share share() {
+            return Objects.requireNonNull(session.client).share(session.claim.sender());
         }
 
         @Override
@@ -89,7 +96,11 @@ final class TlsChunkSessions implements MessageHandler {
 
     private void open(final ChunkSession row) {
         final TlsClientSession session = row.session;
-        if (byId.size() >= maxSessions) {
+        final ChunkSession victim =
+                byId.size() < maxSessions ? null : row.share().victimAmong(byId.values(), ChunkSession::share, false);
+        if (victim != null) {
+            victim.session.connection.end(victim.session, FrameConnection.refusalOf(EndReason.EVICTED));
+        } else if (byId.size() >= maxSessions) {
             session.connection.end(
                     session,
                     new Refusal(

@@ -19,12 +19,15 @@ import io.stowage.server.door.Caller;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.door.HttpsSide;
 import io.stowage.server.door.ListenerSettings;
+import io.stowage.server.driver.SystemLimits;
+import io.stowage.server.lifecycle.ServingChecks;
 import io.stowage.server.lifecycle.Wakeups;
 import io.stowage.server.session.EndReason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.Comparator;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +48,11 @@ import org.slf4j.LoggerFactory;
 public final class TlsListener implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(TlsListener.class);
     private static final int BACKLOG = 4_096;
+    private static final int RESERVED_FILES = 2_048;
+    private static final int MAX_HANDSHAKES_PER_ADDRESS = 128;
+
+    /** A handshake is scheduled this much later for each one that its address has queued, so that others overtake. */
+    private static final long HANDSHAKE_TURN_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /**
      * How long to keep polling after the last work, to catch the next request of a client that sends them in sequence.
@@ -69,6 +77,8 @@ public final class TlsListener implements AutoCloseable {
     private final Certificates certificates;
     private final Connections connections;
     private final FrameServer frames;
+    private final SessionProbe probe;
+    private final AtomicLong turns = new AtomicLong();
     private final @Nullable HttpsSide https;
     private final Thread thread = new Thread(this::run, "stowage-tls");
     private final ManualIoEventLoop loop = new ManualIoEventLoop(thread, NioIoHandler.newFactory());
@@ -77,9 +87,10 @@ public final class TlsListener implements AutoCloseable {
             1,
             1,
             TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(2 * Connections.MAX_UNAUTHENTICATED),
+            new PriorityBlockingQueue<>(1, Comparator.comparingLong(task -> ((HandshakeTask) task).dueNs)),
             Thread.ofPlatform().daemon().name("stowage-tls-handshakes").factory());
-    private @Nullable Channel serverChannel;
+    private volatile @Nullable Channel serverChannel;
+    private volatile boolean hasAcceptFailed;
     private String lastRefusal = "";
     private long loggedCount;
     private long nextLogNs = System.nanoTime();
@@ -93,7 +104,11 @@ public final class TlsListener implements AutoCloseable {
         final Function<DoorHost, HttpsSide> httpsFactory = ctx.https();
         this.host = host;
         this.certificates = certificates;
-        this.connections = new Connections(ctx.config().smallNumber(Key.TLS_MAX_CONNECTIONS));
+        // Leaked connections must not take the file descriptors of handshakes, the log and the admin listener.
+        final long files = SystemLimits.read().openFiles();
+        final long usable = files - Math.min(files / 2, RESERVED_FILES);
+        this.connections = new Connections((int) Math.min(usable, ctx.config().smallNumber(Key.TLS_MAX_CONNECTIONS)));
+        this.probe = new SessionProbe(host);
         this.frames = new FrameServer(host);
         this.https = httpsFactory == null ? null : httpsFactory.apply(host);
         thread.setDaemon(true);
@@ -152,12 +167,30 @@ public final class TlsListener implements AutoCloseable {
         return certificates.hasReloadFailed();
     }
 
+    /** Adds each stage that a client passes in this listener to the checks. */
+    public void addTo(final ServingChecks checks) {
+        checks.add("the TLS listener's thread, which is blocked", turns::get);
+        final ThreadPoolExecutor pool = handshakeExecutor;
+        checks.add(
+                "the TLS handshake thread, which is blocked",
+                () -> pool.getActiveCount() > 0 ? pool.getCompletedTaskCount() : System.nanoTime());
+        checks.add("the TLS port, which fails to accept; check ulimit -n", () -> hasAcceptFailed ? 0 : turns.get());
+        checks.add("sessions for TLS clients, which do not open; see 'stowage errors'", probe::progress);
+    }
+
     private void bind(final InetSocketAddress address) {
         final ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
+                .handler(new ChannelInboundHandlerAdapter() {
+                    @Override
+                    public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
+                        hasAcceptFailed = true;
+                        context.fireExceptionCaught(error);
+                    }
+                })
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(final Channel channel) {
@@ -179,19 +212,31 @@ public final class TlsListener implements AutoCloseable {
     }
 
     private void accept(final Channel channel) {
-        final Caller caller = channel.remoteAddress() == null ? null : connections.register(channel, System.nanoTime());
-        if (caller == null) {
-            refuse(
-                    channel,
-                    "connection limit reached: tls.max-connections are open, or too many are not yet authenticated");
+        hasAcceptFailed = false;
+        final long queued = channel.remoteAddress() == null ? Long.MAX_VALUE : connections.queuedHandshakes(channel);
+        if (queued >= MAX_HANDSHAKES_PER_ADDRESS) {
+            refuse(channel, "too many handshakes from its address are in progress");
             return;
         }
-        final HalfClose halfClose = new HalfClose(channel, handshakeExecutor);
+        final Caller caller = connections.register(channel, System.nanoTime());
+        // While the table is full, new connections wait in the kernel's backlog, in order.
+        channel.parent().config().setAutoRead(connections.makeSpace(caller.acceptedNs()));
+
+        final long dueNs = caller.acceptedNs() + queued * HANDSHAKE_TURN_NS;
+        final HalfClose halfClose =
+                new HalfClose(caller, connections, task -> handshakeExecutor.execute(new HandshakeTask(task, dueNs)));
         final SslHandler tls = new SslHandler(certificates.newEngine(), halfClose);
         // Connections enforces the handshake timeout. On close, wait only briefly for a client that does not read.
         tls.setHandshakeTimeoutMillis(0);
         tls.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_TIMEOUT_MS);
         channel.pipeline().addLast(halfClose, tls, new ProtocolSelector(caller, tls.engine()));
+    }
+
+    private record HandshakeTask(Runnable task, long dueNs) implements Runnable {
+        @Override
+        public void run() {
+            task.run();
+        }
     }
 
     private void refuse(final Channel channel, final String why) {
@@ -204,7 +249,7 @@ public final class TlsListener implements AutoCloseable {
      * Installs the handlers for the negotiated protocol after the TLS handshake, and closes the connection on any
      * error.
      */
-    private final class ProtocolSelector extends ChannelInboundHandlerAdapter {
+    private final class ProtocolSelector extends CloseOnError {
         private final Caller caller;
         private final SSLEngine engine;
 
@@ -226,43 +271,39 @@ public final class TlsListener implements AutoCloseable {
             }
         }
 
+        @Override
+        public void channelReadComplete(final ChannelHandlerContext context) {
+            // Under overload, one pass over the sockets can take many seconds.
+            turns.setRelease(turns.getPlain() + 1);
+            context.fireChannelReadComplete();
+        }
+
         private void installProtocol(final Channel channel) {
             caller.certificate(Certificates.identityOf(engine.getSession()));
             if (Framing.PROTOCOL.equals(engine.getApplicationProtocol())) {
-                channel.pipeline().addLast(frames.accept(caller), new LastHandler());
+                channel.pipeline().addLast(frames.accept(caller), new CloseOnError());
             } else if (https != null) {
                 https.accept(channel, caller);
-                channel.pipeline().addLast(new LastHandler());
+                channel.pipeline().addLast(new CloseOnError());
             } else {
                 refuse(channel, "it did not ask for " + Framing.PROTOCOL + " by ALPN");
             }
         }
-
-        @Override
-        public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
-            onError(context, error);
-        }
     }
 
-    private final class LastHandler extends ChannelInboundHandlerAdapter {
+    /** Closes a connection after an error, and reports it unless I/O, TLS or the shutdown caused it. */
+    private class CloseOnError extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
-            onError(context, error);
-        }
-    }
 
-    /**
-     * Closes a connection after an error. Also reports the error to the server's error handler, unless it is an I/O
-     * error, a TLS error or a full handshake queue.
-     */
-    private void onError(final ChannelHandlerContext context, final Throwable error) {
-        if (!(error instanceof IOException
-                || error.getCause() instanceof IOException
-                || error instanceof RejectedExecutionException
-                || error.getCause() instanceof RejectedExecutionException)) {
-            host.errors().onError(error);
+            if (!(error instanceof IOException
+                    || error.getCause() instanceof IOException
+                    || error instanceof RejectedExecutionException
+                    || error.getCause() instanceof RejectedExecutionException)) {
+                host.errors().onError(error);
+            }
+            final var _ = context.close();
         }
-        final var _ = context.close();
     }
 
     private void run() {
@@ -278,6 +319,7 @@ public final class TlsListener implements AutoCloseable {
                 wakeups.tls().endSleep();
                 final long nowNs = System.nanoTime();
                 work += frames.poll(nowNs);
+                probe.poll(nowNs);
                 if (nowNs - nextTickNs >= 0) {
                     nextTickNs = nowNs + TICK_NS;
                     tick(nowNs);
@@ -318,7 +360,12 @@ public final class TlsListener implements AutoCloseable {
     private void tick(final long nowNs) {
         // Allow one handshake timeout for TLS, and one for authentication.
         connections.closeUnauthenticated(nowNs - 2 * host.context().sessions().handshakeTimeoutNs());
+        connections.closeRevoked(host.context().sessions().access(), nowNs);
+        if (serverChannel != null && !hasAcceptFailed) {
+            serverChannel.config().setAutoRead(connections.makeSpace(nowNs));
+        }
         frames.tick();
+        turns.incrementAndGet();
         connectionCount = connections.size();
         if (refusedCount() > loggedCount && nowNs - nextLogNs >= 0) {
             nextLogNs = nowNs + LOG_INTERVAL_NS;
@@ -331,7 +378,7 @@ public final class TlsListener implements AutoCloseable {
     }
 
     private void shutDown() {
-        CloseHelper.close(host.errors(), https);
+        CloseHelper.closeAll(host.errors(), https, probe);
         frames.endAll(FrameConnection.refusalOf(EndReason.SERVER_CLOSED));
         frames.poll(System.nanoTime());
         connections.closeAll();

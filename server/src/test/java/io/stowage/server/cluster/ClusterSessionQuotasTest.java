@@ -7,6 +7,8 @@ import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
+import io.stowage.codecs.ReplyHeaderDecoder;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.FrameBuilder;
@@ -22,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +62,41 @@ class ClusterSessionQuotasTest {
                 clients.add(cluster.client(role).open(TestCluster.CLUSTER, role, 7));
             }
             CloseHelper.closeAll(clients);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldEvictLeakedSessionsAndRefuseABacklogOfQueries() {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.generate(new SecureRandom()))) {
+            final ClusterMemberContext ctx = cluster.context(0);
+            ctx.sessions().maxSessions(2).replyQueueBytes(16 << 20);
+            ctx.log().termLength(16 << 20).segmentBytes(16 << 20);
+            cluster.start(0, ctx);
+            final Role role = Role.EXTENT_MANAGER;
+            try (RawClusterClient leaked = cluster.client(role).open(TestCluster.CLUSTER, role, 1);
+                    RawClusterClient greedy = cluster.client(role).open(TestCluster.CLUSTER, role, 1);
+                    RawClusterClient other = cluster.client(role).open(TestCluster.CLUSTER, role, 2)) {
+                leaked.awaitUntil(leaked::isClosed, "the leaked session stays");
+
+                final UnsafeBuffer query =
+                        new FrameBuilder().as(TestCluster.CLUSTER, role, 1).stateHashQuery();
+                final ReplyHeaderDecoder reply = new ReplyHeaderDecoder();
+                boolean isRefused = false;
+                for (int burst = 1 << 12; !isRefused; burst *= 2) {
+                    assertThat(burst).isLessThan(1 << 20);
+                    for (int i = 0; i < burst; i++) {
+                        greedy.send(query);
+                    }
+                    other.stateHash();
+                    for (int i = 0; i < burst; i++) {
+                        isRefused |= reply.wrap(greedy.await(), MessageHeaderEncoder.ENCODED_LENGTH)
+                                        .result()
+                                == ResultCode.BUSY;
+                    }
+                }
+                greedy.stateHash();
+            }
         }
     }
 

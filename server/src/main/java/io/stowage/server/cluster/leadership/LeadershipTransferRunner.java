@@ -15,6 +15,7 @@ import io.stowage.server.cluster.members.ReachableFollowers;
 import io.stowage.server.cluster.status.MemberStatuses;
 import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.lifecycle.ServingChecks;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -52,6 +53,7 @@ public final class LeadershipTransferRunner implements AutoCloseable {
     private final ElectionStallDetector joining;
     private final MemberStatuses statuses;
     private final LeaderFitness fitness;
+    private final ServingChecks checks;
     private final ErrorHandler failed;
     private final Runnable terminated;
     private final ReachableFollowers others;
@@ -60,12 +62,20 @@ public final class LeadershipTransferRunner implements AutoCloseable {
     private AeronCluster.@Nullable AsyncConnect probe;
     private long nextFitnessNs = System.nanoTime();
 
-    private LeadershipTransferRunner(
+    /**
+     * Creates the runner.
+     *
+     * @param core the part of the member that leaves and rejoins.
+     * @param failed receives any error, which is fatal for the member.
+     * @param terminated runs when the member has stopped because of an error.
+     */
+    public LeadershipTransferRunner(
             final ClusterMemberContext ctx,
             final File clusterDirectory,
             final LeadershipTransfer transfer,
             final MemberCore core,
             final MemberStatuses statuses,
+            final ServingChecks checks,
             final LongSupplier appliedPosition,
             final ErrorHandler failed,
             final Runnable terminated) {
@@ -80,30 +90,13 @@ public final class LeadershipTransferRunner implements AutoCloseable {
         this.others = new ReachableFollowers(clusterDirectory, ctx.elections().queryTimeoutNs());
         this.membersNeeded = ctx.members().size() / 2 + 1;
         this.statuses = statuses;
+        this.checks = checks;
         this.fitness = new LeaderFitness(ctx.memberId(), membersNeeded);
     }
 
-    /**
-     * Starts the thread that handles transfer requests.
-     *
-     * @param core the part of the member that leaves and rejoins.
-     * @param failed receives any error, which is fatal for the member.
-     * @param terminated runs when the member has stopped because of an error.
-     * @return the running instance, to be closed before the core.
-     */
-    public static LeadershipTransferRunner start(
-            final ClusterMemberContext ctx,
-            final File clusterDirectory,
-            final LeadershipTransfer transfer,
-            final MemberCore core,
-            final MemberStatuses statuses,
-            final LongSupplier appliedPosition,
-            final ErrorHandler failed,
-            final Runnable terminated) {
-        final LeadershipTransferRunner started = new LeadershipTransferRunner(
-                ctx, clusterDirectory, transfer, core, statuses, appliedPosition, failed, terminated);
-        started.task.start();
-        return started;
+    /** Starts the thread that handles transfer requests. Close it before the core. */
+    public void start() {
+        task.start();
     }
 
     private void poll() {
@@ -134,6 +127,9 @@ public final class LeadershipTransferRunner implements AutoCloseable {
         if (fault != null && canOthersElect()) {
             LOGGER.warn("member {} hands over the leadership: {}", ctx.memberId(), fault.text());
             fitness.onTransfer(fault, nowNs);
+            transfer.resign();
+        } else if (core.isLeading() && checks.isUnfit() && canOthersElect() && checks.isUnfit()) {
+            LOGGER.warn("member {} hands over the leadership: its clients wait for {}", ctx.memberId(), checks.cause());
             transfer.resign();
         }
     }

@@ -39,6 +39,7 @@ import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.cluster.session.EngineSessionIds;
 import io.stowage.server.cluster.session.Principal;
+import io.stowage.server.cluster.session.QueryBacklog;
 import io.stowage.server.events.EventRecorder;
 import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.host.HostEntryFrames;
@@ -87,6 +88,7 @@ public final class StowageService implements ClusteredService {
     private final LoopMeter meter;
     private final LogPageReclaimer logPages;
     private final ClusterSessions sessions = new ClusterSessions();
+    private final QueryBacklog backlog = new QueryBacklog();
     private final HostEntryFrames hostFrames = new HostEntryFrames();
     private final RequestValidator validator;
     private final ChunkEntries chunkEntries;
@@ -213,13 +215,13 @@ public final class StowageService implements ClusteredService {
             }
             followLeader(principal);
             final ClusterSession session = new ClusterSession(client, principal);
-            final boolean hasCapacity =
-                    sessions.hasCapacityFor(session.role(), ctx.sessions().maxSessions());
+            final ClusterSession displaced =
+                    sessions.displacedBy(session, ctx.sessions().maxSessions());
             sessions.add(session);
             replies().onOpened(session);
-            if (!hasCapacity) {
+            if (displaced != null) {
                 // Only the leader closes it, so the other members' session limits do not matter.
-                replies().endLater(session);
+                replies().endLater(displaced);
             }
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
@@ -433,9 +435,13 @@ public final class StowageService implements ClusteredService {
             case QUERY -> {
                 if (!session.isOpen()) {
                     refuse(session, ResultCode.NOT_READY, Reason.NONE, 0, 0);
+                } else if (replies().isLeading() && !backlog.admits(session, timestamp)) {
+                    refuse(session, ResultCode.BUSY, Reason.NONE, 0, 0);
                 } else if (replies().isLeading()) {
                     queryCount++;
+                    final long beganNs = System.nanoTime();
                     onQuery(session, buffer, offset, length);
+                    backlog.onExecuted(session, System.nanoTime() - beganNs);
                 }
             }
         }

@@ -16,6 +16,7 @@ import io.stowage.server.session.ReplyBufferPool;
 import io.stowage.server.session.ReplyChannel;
 import io.stowage.server.session.ResponseChannel;
 import io.stowage.server.session.SessionIdentity;
+import io.stowage.server.session.Share;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,9 @@ public final class ClusterSession implements SessionIdentity {
     private boolean hasPendingWork;
     private boolean mustEnd;
     private boolean isInherited;
+
+    /** The log time at which its last query ended, by the account of {@link QueryBacklog}. */
+    long queryEndNs;
 
     public ClusterSession(final ClientSession client, final Principal principal) {
         this.client = client;
@@ -117,6 +121,10 @@ public final class ClusterSession implements SessionIdentity {
     /** Returns the client's name and address for the audit trail. */
     public ClientOrigin origin() {
         return origin;
+    }
+
+    Share share() {
+        return new Share(role(), origin, sender());
     }
 
     public State state() {

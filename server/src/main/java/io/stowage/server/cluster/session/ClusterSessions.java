@@ -4,6 +4,7 @@ import io.stowage.codecs.Role;
 import io.stowage.server.session.SessionQuotas;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,21 +33,21 @@ public final class ClusterSessions {
         return newestId;
     }
 
-    private int countOf(final Role role) {
-        int count = 0;
-        for (final ClusterSession session : ordered) {
-            count += session.role() == role ? 1 : 0;
-        }
-        return count;
-    }
-
     /**
-     * Returns whether the session limits allow another session of this role. Members are always allowed, since they are
-     * few.
+     * Returns the session to close so that a new one, not yet added, stays within the limits: another client's, the new
+     * one itself, or null if there is capacity. Members are always allowed, since they are few.
      */
-    public boolean hasCapacityFor(final Role role, final int maxSessions) {
-        return role == Role.MEMBER
-                || SessionQuotas.hasCapacity(role, maxSessions, ordered.size() - countOf(Role.MEMBER), this::countOf);
+    public @Nullable ClusterSession displacedBy(final ClusterSession added, final int maxSessions) {
+        final List<ClusterSession> open = ordered.stream()
+                .filter(each -> each.role() != Role.MEMBER && !each.mustEnd())
+                .toList();
+        final ToIntFunction<Role> countOf =
+                role -> (int) open.stream().filter(each -> each.role() == role).count();
+        if (added.role() == Role.MEMBER || SessionQuotas.hasCapacity(added.role(), maxSessions, open.size(), countOf)) {
+            return null;
+        }
+        final ClusterSession victim = SessionQuotas.victimFor(added.share(), maxSessions, open, ClusterSession::share);
+        return victim == null ? added : victim;
     }
 
     public void add(final ClusterSession session) {

@@ -27,6 +27,7 @@ import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.join.Participant;
 import io.stowage.server.cluster.leadership.LeadershipTransfer;
 import io.stowage.server.cluster.leadership.LeadershipTransferRunner;
+import io.stowage.server.cluster.leadership.LogProgress;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.leadership.MemberCore;
 import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
@@ -70,6 +71,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,6 +92,9 @@ public final class MemberAssembly implements AutoCloseable {
      * load.
      */
     private static final long CAUGHT_UP_BYTES = 16 << 20;
+
+    /** A backlog of this size explains why a session does not open in time. */
+    private static final long BUSY_BYTES = 64 << 10;
 
     private static final String CLUSTER = "cluster";
 
@@ -151,7 +156,11 @@ public final class MemberAssembly implements AutoCloseable {
         this.datagramListener = openDatagramListener(names);
         host.keep(gate);
         failure.leavesWhen(() -> !core.isActive());
-        host.supervise(this::progress, this::onFailure);
+        host.supervise(this::progress, this::isBusy, this::onFailure);
+        final LogProgress log = new LogProgress(ctx.tickIntervalMs());
+        final BooleanSupplier ticks = () -> isLeader() && memberProgress.position() > 0;
+        final String stalled = "the log, which commits nothing; check the members' disks and network, and its MTU";
+        host.checks().add(stalled, () -> log.sample(ticks.getAsBoolean(), commitPosition(), System.nanoTime()));
         host.keep(LeaderWatch.start(ctx.media().aeronDirectoryName(), core::hasLeader, errors));
         host.watchSecrets();
         if (ctx.isJournalOn()) {
@@ -204,16 +213,17 @@ public final class MemberAssembly implements AutoCloseable {
                     errors);
             HostDirectory.writeMemberNumber(ctx.directory(), ctx.memberId());
             opened.keep(core).join();
-
-            opened.keep(LeadershipTransferRunner.start(
-                    ctx,
-                    directory(CLUSTER),
-                    transfer,
-                    core,
-                    statuses,
-                    memberProgress::logPosition,
-                    failure::stop,
-                    MemberAssembly.this::onTerminated));
+            opened.keep(new LeadershipTransferRunner(
+                            ctx,
+                            directory(CLUSTER),
+                            transfer,
+                            core,
+                            statuses,
+                            host.checks(),
+                            memberProgress::logPosition,
+                            failure::stop,
+                            MemberAssembly.this::onTerminated))
+                    .start();
             opened.keep(moves.start());
             opened.keep(retention.start());
             final LightLoadSnapshots lightLoad =
@@ -481,6 +491,14 @@ public final class MemberAssembly implements AutoCloseable {
     private long progress() {
         final long applied = memberProgress.logPosition();
         return core.hasLeader() && core.commitPosition() > applied ? applied : System.nanoTime();
+    }
+
+    private boolean isBusy() {
+        return core.commitPosition() - memberProgress.logPosition() > BUSY_BYTES
+                || LogProgress.waitsForDisk(
+                        statuses.current(System.nanoTime()),
+                        ctx.memberId(),
+                        ctx.members().size());
     }
 
     private void logStart() {
