@@ -212,3 +212,22 @@ tests:
             exp_annotations:
               summary: 95% of the licensed nodes in use
               action: "Run: stowage licence show, and extend the licence before you add hardware"
+
+  - name: The last backup gets old, and one member does not know of it
+    interval: 1m
+    input_series:
+      - series: 'stowage_last_backup_timestamp_seconds{instance="a"}'
+        values: "0x120 7200x1700"
+      - series: 'stowage_last_backup_timestamp_seconds{instance="b"}'
+        values: "0x1820"
+    alert_rule_test:
+      - alertname: StowageBackupOld
+        eval_time: 27h
+        exp_alerts: []
+      - alertname: StowageBackupOld
+        eval_time: 29h
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: No backup has been verified in the last 26 hours
+              action: "Check the job that runs: stowage cluster backup"

@@ -203,3 +203,11 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has met {{ $value }} errors"
           action: "Run there: stowage errors"
+      - alert: StowageBackupOld
+        expr: time() - max(stowage_last_backup_timestamp_seconds) > 26 * 3600
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: No backup has been verified in the last 26 hours
+          action: "Check the job that runs: stowage cluster backup"

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -122,6 +123,10 @@ class ReturningMembersTest {
         small().forEach((key, value) -> command.add("-D" + key + '=' + value));
         final Cli.Result copy = Cli.run(command.toArray(String[]::new));
         assertThat(copy.status()).as(copy.err()).isZero();
+        await(
+                () -> IntStream.range(0, MEMBERS)
+                        .allMatch(id -> Files.exists(directory("old", id).resolve("last-backup"))),
+                "not every member learns of the backup");
 
         final JsonNode restored = Cli.run(
                         "cluster",

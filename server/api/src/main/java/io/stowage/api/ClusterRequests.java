@@ -15,6 +15,7 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.health.MemberCensus;
+import io.stowage.server.host.HostDirectory;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.OutgoingBackup;
@@ -36,6 +37,7 @@ final class ClusterRequests implements AutoCloseable {
     private final HttpsLimits limits;
     private final String configuration;
     private final OutgoingBackup backup;
+    private volatile ObjectNode lastMade = ok();
 
     /** Creates the handler. {@code configuration} is the text of the server's settings, which backups include. */
     ClusterRequests(final DoorHost host, final HttpsLimits limits, final String configuration) {
@@ -60,7 +62,7 @@ final class ClusterRequests implements AutoCloseable {
             return switch (route) {
                 case MEMBERS -> members();
                 case SNAPSHOT -> snapshot();
-                case MAKE_BACKUP -> makeBackup();
+                case MAKE_BACKUP -> head.parameters().containsKey("verified") ? confirmBackup(head) : makeBackup();
                 case READ_BACKUP -> readBackup(head, permit);
             };
         } catch (final Refused refused) {
@@ -113,13 +115,30 @@ final class ClusterRequests implements AutoCloseable {
         }
         final Limits written = LimitsFile.read(host.context().directory());
         final Limits used = written == null ? host.context().config().limits() : written;
-        final SnapshotFile made = backup.make(used, position);
-        final ObjectNode reply =
+        SnapshotFile made;
+        try {
+            made = backup.make(used, position);
+        } catch (final JournalException e) {
+            if (host.context() instanceof ClusterMemberContext) {
+                host.storage().replaceJournal(String.valueOf(e.getMessage()));
+            }
+            made = backup.make(used, position); }
+final ObjectNode reply =
                 ok().put("position", made.position()).put("bytes", made.bytes()).put("configuration", configuration);
+        reply.put("history", HostDirectory.history(host.context().directory()));
         final ObjectNode sizes = reply.putObject("limits");
         final HostConfig values = new HostConfig().limits(used);
         Key.ofSection("limits").forEach(key -> sizes.put(key.path(), values.number(key)));
+        lastMade = reply;
         return ApiResponse.of(HttpResponseStatus.OK, reply);
+    }
+
+    private ApiResponse confirmBackup(final RequestHead head) {
+        if (head.number("verified") > lastMade.path("position").asLong(-1)) {
+            throw conflict("this server has made no backup at that position");
+        }
+        host.storage().onBackup();
+        return ApiResponse.of(HttpResponseStatus.OK, lastMade);
     }
 
     private ApiResponse readBackup(final RequestHead head, final RequestQuota.Permit permit) {

@@ -59,6 +59,7 @@ final class HostMetrics {
             page.add(Metrics.RELOAD_FAILED, status.hasReloadFailed() ? 1 : 0);
             page.add(Metrics.STORAGE_DAMAGED, status.storage.isDamaged() ? 1 : 0);
             page.add(Metrics.LOG_DROPPED, (double) QueuedOutput.droppedLines());
+            page.add(Metrics.LAST_BACKUP, status.storage.lastBackupMs.get() / 1e3);
             addEncryption(page);
             if (counters != null) {
                 addCounters(page, counters);

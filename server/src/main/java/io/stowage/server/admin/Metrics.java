@@ -63,6 +63,8 @@ public final class Metrics {
 
     static final Metric STORAGE_DAMAGED =
             host(Metric.Type.GAUGE, "stowage_storage_damaged", "1 while a member has damaged stored data; otherwise 0");
+    static final Metric LAST_BACKUP = host(
+            Metric.Type.GAUGE, "stowage_last_backup_timestamp_seconds", "When a backup was last verified; 0: never");
     static final Metric RELOAD_FAILED = host(
             Metric.Type.GAUGE,
             "stowage_reload_failed",

@@ -12,6 +12,7 @@ import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.events.EventHistory;
 import io.stowage.server.http.Route;
+import io.stowage.server.snapshot.StorageStatus;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -92,6 +93,7 @@ public final class DoorHost implements AutoCloseable {
     private final ErrorHandler errors;
     private volatile int port;
     private volatile boolean awaitsEngine;
+    private volatile StorageStatus storage = new StorageStatus();
     private volatile Map<String, Route> pages = Map.of();
     private volatile @Nullable EventHistory events;
     private @Nullable Aeron aeron;
@@ -134,6 +136,14 @@ public final class DoorHost implements AutoCloseable {
     /** Returns the routes of the metrics and the console, by path. */
     public Map<String, Route> pages() {
         return pages;
+    }
+
+    public void storage(final StorageStatus value) {
+        storage = value;
+    }
+
+    public StorageStatus storage() {
+        return storage;
     }
 
     public void events(final @Nullable EventHistory value) {

@@ -115,6 +115,7 @@ public final class Host {
     public JournalDirectoryLock openDirectory() {
         final JournalDirectoryLock lock = HostDirectory.open(ctx, opened);
         disk.reclaimAtStart(lock);
+        status.storage.onBackup(HostDirectory.number(ctx.directory().resolve(HostDirectory.LAST_BACKUP)));
         return lock;
     }
 
@@ -172,6 +173,7 @@ public final class Host {
             checks.check(isClosing || stalls.isStalled() || isBusy.getAsBoolean());
         });
         repeat("stowage-disk-space", SPACE_CHECK_INTERVAL_MS, disk::reclaim);
+        repeat("stowage-backup-time", 1_000, () -> HostDirectory.saveBackupTime(ctx.directory(), status.storage));
     }
 
     private void repeat(final String threadName, final long intervalMs, final Runnable work) {
@@ -249,6 +251,7 @@ public final class Host {
             final DoorHost listenerContext = new DoorHost(ctx, clusterId, channel, leadership, chunks, errors);
             listenerContext.events(status.events());
             listenerContext.pages(pages);
+            listenerContext.storage(status.storage);
             final TlsListener listener = keep(TlsListener.open(endpoint.address(), listenerContext));
             authenticationMonitor.watch(listener);
             status.tls(listener);

@@ -10,12 +10,14 @@ import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.lifecycle.ResourceStack;
+import io.stowage.server.snapshot.StorageStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalInt;
 import java.util.UUID;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +32,7 @@ import org.slf4j.LoggerFactory;
  *   journal, snapshots           a server's state, or a member's local copy
  *   cluster, archive             a member's consensus state; the recorded log and its snapshots
  *   limits.conf                  the limits that the state was written with: {@code LimitsFile}
+ *   history, last-backup         a server's random ID for backups; a file with the time of the last backup
  *   given-away                   marks a state that was handed over to other servers
  *   member-number                the member's ID; outside the directories that are copied to other members
  *   cluster/diverged             marks a state that does not match the log; removed with its directory
@@ -42,6 +45,8 @@ public final class HostDirectory {
                     + " only its configuration and secrets in the data directory";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(HostDirectory.class);
+    static final String LAST_BACKUP = "last-backup";
+    private static final String HISTORY = "history";
     private static final String GIVEN_AWAY = "given-away";
     private static final String MEMBER_NUMBER = "member-number";
     private static final String DIVERGED = "cluster/diverged";
@@ -70,7 +75,34 @@ public final class HostDirectory {
         } else {
             requireNoClusterState(directory);
         }
+        if (!hasClusterState(directory) && (lock.isCopy() || !hasServerState(directory))) {
+            IoUtil.deleteIfExists(directory.resolve(HISTORY).toFile());
+            IoUtil.deleteIfExists(directory.resolve(LAST_BACKUP).toFile());
+        }
         return lock;
+    }
+
+    /** Returns a text that changes when the state is restored or begins empty. All members have the same. */
+    public static String history(final Path directory) {
+        final Path file = directory.resolve(hasClusterState(directory) ? "cluster/identity" : HISTORY);
+        try {
+            if (file.endsWith(HISTORY) && Files.notExists(file)) {
+                DurableFiles.replace(file, UUID.randomUUID() + "\n");
+            }
+            return Files.exists(file) ? TextReader.read(file).strip() : "restore 00000000\norigin 00000000";
+        } catch (final IOException e) {
+            throw numberFailed(file, e);
+        }
+    }
+
+    static void saveBackupTime(final Path directory, final StorageStatus status) {
+        try {
+            if (status.lastBackupMs.get() != 0) {
+                DurableFiles.replaceIfChanged(directory.resolve(LAST_BACKUP), status.lastBackupMs.get() + "\n");
+            }
+        } catch (final IOException e) {
+            LOGGER.debug("the time of the last backup was not saved", e);
+        }
     }
 
     /**
@@ -142,11 +174,15 @@ public final class HostDirectory {
 
     /** Returns the ID of the member that last ran on the directory; empty if none did or the file is unreadable. */
     public static OptionalInt memberNumber(final Path directory) {
+        final long member = number(directory.resolve(MEMBER_NUMBER));
+        return member < 0 ? OptionalInt.empty() : OptionalInt.of((int) member);
+    }
+
+    static long number(final Path file) {
         try {
-            return OptionalInt.of(Integer.parseInt(
-                    TextReader.read(directory.resolve(MEMBER_NUMBER)).strip()));
+            return Long.parseLong(TextReader.read(file).strip());
         } catch (final IOException | NumberFormatException none) {
-            return OptionalInt.empty();
+            return -1;
         }
     }
 

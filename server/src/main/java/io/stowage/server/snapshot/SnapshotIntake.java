@@ -28,35 +28,24 @@ public final class SnapshotIntake implements AutoCloseable {
     private final FileChannel channel;
     private final ByteBuffer buffered = ByteBuffer.allocateDirect(BUFFER_LENGTH);
     private long length;
-    private boolean isPublished;
-
-    private SnapshotIntake(final SnapshotStore store, final Path file, final FileChannel channel) {
-        this.store = store;
-        this.file = file;
-        this.channel = channel;
-    }
 
     /**
      * Starts to receive a snapshot, by creating a temporary file for it.
      *
      * @param home the data directory, which the caller must have locked.
-     * @return the receiver, to be closed by the caller.
      * @throws SnapshotException if the file cannot be created.
      */
-    public static SnapshotIntake begin(final Path home) {
-        final SnapshotStore store = new SnapshotStore(home);
-        final Path file = store.unfinished();
+    public SnapshotIntake(final Path home) {
+        store = new SnapshotStore(home);
+        file = store.unfinished();
         try {
             Files.createDirectories(file.getParent());
-            return new SnapshotIntake(
-                    store,
+            channel = FileChannel.open(
                     file,
-                    FileChannel.open(
-                            file,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.TRUNCATE_EXISTING,
-                            StandardOpenOption.READ,
-                            StandardOpenOption.WRITE));
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE);
         } catch (final IOException e) {
             throw failed(file, e);
         }
@@ -154,7 +143,6 @@ public final class SnapshotIntake implements AutoCloseable {
         final Path target = store.file(position);
         try {
             Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
-            isPublished = true;
             SnapshotWriter.forceParent(target);
         } catch (final IOException e) {
             throw failed(target, e);
@@ -165,9 +153,7 @@ public final class SnapshotIntake implements AutoCloseable {
     public void close() {
         try {
             channel.close();
-            if (!isPublished) {
-                Files.deleteIfExists(file);
-            }
+            Files.deleteIfExists(file);
         } catch (final IOException e) {
             throw failed(file, e);
         }

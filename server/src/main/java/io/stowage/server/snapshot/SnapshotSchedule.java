@@ -37,7 +37,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private long nextPosition;
     private long nextEarlyNs = System.nanoTime();
 
-    private SnapshotSchedule(
+    SnapshotSchedule(
             final Path home,
             final SnapshotStore store,
             final SnapshotMaker maker,
@@ -54,6 +54,8 @@ public final class SnapshotSchedule implements AutoCloseable {
         this.journalFailed = journalFailed;
         this.store = store;
         this.maker = maker;
+        nextPosition = store.newestPosition() + settings.intervalBytes();
+        task.start();
     }
 
     /**
@@ -74,31 +76,8 @@ public final class SnapshotSchedule implements AutoCloseable {
             final ErrorHandler errors,
             final Consumer<JournalFailedException> journalFailed) {
         final SnapshotStore store = new SnapshotStore(home);
-        return start(
-                home,
-                store,
-                new SnapshotMaker(home, limits, store),
-                settings,
-                position,
-                isWantedEarly,
-                errors,
-                journalFailed);
-    }
-
-    static SnapshotSchedule start(
-            final Path home,
-            final SnapshotStore store,
-            final SnapshotMaker maker,
-            final SnapshotSettings settings,
-            final LongSupplier position,
-            final BooleanSupplier isWantedEarly,
-            final ErrorHandler errors,
-            final Consumer<JournalFailedException> journalFailed) {
-        final SnapshotSchedule schedule =
-                new SnapshotSchedule(home, store, maker, settings, position, isWantedEarly, errors, journalFailed);
-        schedule.nextPosition = schedule.store.newestPosition() + settings.intervalBytes();
-        schedule.task.start();
-        return schedule;
+        final SnapshotMaker maker = new SnapshotMaker(home, limits, store);
+        return new SnapshotSchedule(home, store, maker, settings, position, isWantedEarly, errors, journalFailed);
     }
 
     private void check() {

@@ -32,17 +32,13 @@ final class SnapshotWriter {
      */
     static long write(final Engine engine, final Path target) throws IOException {
         final Path unfinished = unfinished(target);
-        boolean isPublished = false;
         try {
             final long bytes = writeAndForce(engine, unfinished);
             Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-            isPublished = true;
             forceParent(target);
             return bytes;
         } finally {
-            if (!isPublished) {
-                Files.deleteIfExists(unfinished);
-            }
+            Files.deleteIfExists(unfinished);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** What a server knows of damage in stored data and of backups, shared between threads. */
@@ -28,10 +29,22 @@ public final class StorageStatus {
 
     public StorageStatus() {}
 
-    /** Records the time of a verified backup. Times in the future, from a wrong clock, are dropped. */
+    /** Merges a stored or reported backup time. Times in the future, from a wrong clock, are dropped. */
     public void onBackup(final long timeMs) {
         final long nowMs = System.currentTimeMillis();
         lastBackupMs.updateAndGet(known -> Math.max(known > nowMs ? 0 : known, timeMs > nowMs ? 0 : timeMs));
+    }
+
+    public void onBackup() {
+        lastBackupMs.set(System.currentTimeMillis());
+    }
+
+    /** Has the member start a new journal from its state in memory, and waits up to ten seconds for that. */
+    public void replaceJournal(final String why) {
+        journalDamage.set(why);
+        for (int ms = 0; ms < 10_000 && journalDamage.get() != null; ms++) {
+            LockSupport.parkNanos(1_000_000);
+        }
     }
 
     public boolean isDamaged() {

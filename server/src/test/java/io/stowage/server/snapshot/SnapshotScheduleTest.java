@@ -29,7 +29,7 @@ class SnapshotScheduleTest {
         });
         final AtomicReference<Thread> thread = new AtomicReference<>();
         final CompletableFuture<JournalFailedException> reported = new CompletableFuture<>();
-        final SnapshotSchedule schedule = SnapshotSchedule.start(
+        final SnapshotSchedule schedule = new SnapshotSchedule(
                 directory,
                 store,
                 maker,

@@ -524,7 +524,7 @@ final class Adoption {
                         .toList());
     }
 
-    private static void copy(final Path tree, final Path target) throws IOException {
+    static void copy(final Path tree, final Path target) throws IOException {
         try (Stream<Path> paths = Files.walk(tree)) {
             for (final Path path : paths.toList()) {
                 if (Files.isDirectory(path)) {

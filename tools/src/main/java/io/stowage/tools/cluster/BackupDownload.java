@@ -4,6 +4,7 @@ import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ClusterApi;
 import io.stowage.common.text.ToolException;
+import io.stowage.server.cluster.start.FirstState;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.files.OwnerOnly;
@@ -16,14 +17,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import org.agrona.IoUtil;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Downloads a backup over TLS: one snapshot, the limits and the configuration. An earlier backup in the directory is
- * replaced only after the new one has been verified.
+ * replaced only after the new one has been verified, and only by a later state of the same history.
  */
 final class BackupDownload {
+    private static final String HISTORY = "history";
     private static final String UNFINISHED = "downloading";
 
     private BackupDownload() {}
@@ -53,9 +56,17 @@ final class BackupDownload {
             Key.ofSection("limits")
                     .forEach(key ->
                             limits.set(key, made.path("limits").path(key.path()).asInt()));
+            FirstState.load(work, limits.limits()).close();
+            final String history = made.path(HISTORY).asString("");
+            protectPrevious(directory, history, position);
             Backup.saveConfiguration(directory, configuration);
             LimitsFile.write(directory, limits.limits());
-            return new SnapshotFile(replace(directory, downloaded, position), position, bytes);
+            final Path saved = replace(directory, downloaded, position);
+            DurableFiles.replace(directory.resolve(HISTORY), history);
+            if (!history.isEmpty()) {
+                api.confirmBackup(position);
+            }
+            return new SnapshotFile(saved, position, bytes);
         } catch (final IOException e) {
             throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
         } finally {
@@ -87,14 +98,34 @@ final class BackupDownload {
         }
     }
 
+    /** Throws if the previous backup has another history. Keeps a copy if that is unknown, as with version 0.5. */
+    private static void protectPrevious(final Path directory, final String history, final long position)
+            throws IOException {
+        final long previous = new SnapshotStore(directory).newestPosition();
+        final Path file = directory.resolve(HISTORY);
+        final String stored =
+                previous > 0 && Files.exists(file) ? Files.readString(file).strip() : "";
+        // A new cluster learns its origin a moment after it begins to serve.
+        final boolean isKnown =
+                !stored.isEmpty() && !history.isEmpty() && (stored.equals(history) || !stored.endsWith(" 00000000"));
+        if (position < previous || (isKnown && !stored.equals(history))) {
+            throw new ToolException(directory + " holds a backup of another history: the cluster has since lost its"
+                    + " state or been restored. Restore that backup, or choose another directory with --to");
+        }
+        if (previous > 0 && !isKnown) {
+            final Path kept = Files.createTempDirectory(directory, "previous-" + previous + "-");
+            for (final String name : List.of("snapshots", Backup.CONFIGURATION, "limits.conf")) {
+                Adoption.copy(directory.resolve(name), kept.resolve(name));
+            }
+            DurableFiles.forceTree(kept);
+        }
+    }
+
     private static String clusterOf(final Path backup) {
         return Settings.ofFile(backup.resolve(Backup.CONFIGURATION)).string(Key.SERVER_CLUSTER_ID);
     }
 
-    /**
-     * Moves the downloaded snapshot into the backup and deletes all others. That includes those at higher positions,
-     * which are obsolete after a restore of the cluster.
-     */
+    /** Moves the downloaded snapshot into the backup and deletes the older ones. */
     private static Path replace(final Path directory, final Path downloaded, final long position) throws IOException {
         final SnapshotStore store = new SnapshotStore(directory);
         final Path target = store.file(position);
@@ -103,7 +134,7 @@ final class BackupDownload {
         DurableFiles.forceDirectory(snapshots);
         DurableFiles.forceDirectory(directory);
         for (final SnapshotFile old : store.list()) {
-            if (old.position() != position) {
+            if (old.position() < position) {
                 Files.delete(old.path());
             }
         }

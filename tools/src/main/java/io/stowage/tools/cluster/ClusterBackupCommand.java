@@ -7,8 +7,10 @@ import io.stowage.common.connect.Target;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
+import io.stowage.server.ServerException;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogCopy;
+import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.config.EncryptionMode;
@@ -22,8 +24,13 @@ import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.connect.StartupWait;
 import io.stowage.tools.connect.TlsOptions;
 import io.stowage.tools.settings.ConfigurationFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +54,8 @@ import picocli.CommandLine.Spec;
             "Restore it with 'stowage cluster restore'."
         })
 final class ClusterBackupCommand implements Runnable {
+    private static final long VERIFY_INTERVAL_NS = 60_000_000_000L;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -78,6 +87,8 @@ final class ClusterBackupCommand implements Runnable {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    private boolean isVerified;
+
     ClusterBackupCommand() {}
 
     @Override
@@ -92,44 +103,73 @@ final class ClusterBackupCommand implements Runnable {
             return;
         }
         final MemberEndpoints members = MemberEndpoints.parse(members(settings));
-        if (Backup.isSnapshotOnly(backupDirectory)) {
+        if (HostDirectory.hasServerState(backupDirectory)) {
             throw new ToolException(
-                    backupDirectory + " holds a backup that was made over TLS; choose another directory with --to");
+                    to + " holds a backup that was made over TLS, or a server's data; choose another with --to");
         }
         if (Target.isTls(settings.string(Key.CLIENT_CONNECT))
                 && options.encryptionMode(settings) != EncryptionMode.REQUIRED) {
             terminal.error(
                     "warning: TLS does not cover a copy of the log; -D cluster.encryption=required rules out plaintext");
         }
-        final Progress progress = new Progress(terminal);
-        try (Running running = Running.until(null, spec.commandLine());
-                LogCopy copy = LogCopy.start(
+        final List<MemberEndpoints.Member> sources = new ArrayList<>(members.members());
+        final MemberNameResolver names = new MemberNameResolver(members, ListedHosts.NONE);
+        final LogFiles files = new LogFiles(backupDirectory);
+        final boolean isNew = Files.notExists(files.cluster()) && Files.notExists(files.archive());
+        try (Running running = Running.until(null, spec.commandLine())) {
+            while (true) {
+                final LogCopy copy = new LogCopy(
                         backupDirectory,
-                        options.source(
-                                settings,
-                                members.members(),
-                                new MemberNameResolver(members, ListedHosts.NONE),
-                                options.backupEncryption(settings, members),
-                                false))) {
-            // With --from, the local configuration may belong to another cluster.
-            if (from == null) {
-                Backup.saveConfiguration(backupDirectory, ConfigurationFile.text(settings.explicitValues()));
+                        options.source(settings, sources, names, options.backupEncryption(settings, members), false));
+                try (copy) {
+                    follow(copy, running, terminal, () -> {
+                        // With --from, the local configuration may belong to another cluster.
+                        if (from == null) {
+                            Backup.saveConfiguration(
+                                    backupDirectory, ConfigurationFile.text(settings.explicitValues()));
+                        }
+                        sources.clear();
+                        sources.addAll(members.members());
+                    });
+                    return;
+                } catch (final ServerException e) {
+                    if (isNew && !isVerified) {
+                        Stream.of(files.cluster(), files.archive()).forEach(part -> IoUtil.delete(part.toFile(), true));
+                    }
+                    if (!sources.removeIf(member -> member.id() == copy.sourceMember()) || sources.isEmpty()) {
+                        throw e;
+                    }
+                    terminal.error("warning: trying another member, because " + e.getMessage());
+                }
             }
-            boolean isPrinted = false;
-            while (running.shouldContinue() && !(once && copy.isComplete())) {
-                running.idle(copy.work());
-                if (!isPrinted && copy.isComplete() && !once) {
-                    isPrinted = true;
+        }
+    }
+
+    /** Copies until the command ends, and verifies the backup before each report, and once a minute. */
+    private void follow(final LogCopy copy, final Running running, final Terminal terminal, final Runnable onComplete) {
+        final Progress progress = new Progress(terminal);
+        long dueNs = System.nanoTime();
+        while (running.shouldContinue() && !(once && isVerified)) {
+            running.idle(copy.work());
+            progress.printIfDue(copy::progressText);
+            if (copy.isComplete() && System.nanoTime() - dueNs > 0) {
+                copy.verify();
+                onComplete.run();
+                copy.confirm();
+                dueNs = System.nanoTime() + VERIFY_INTERVAL_NS;
+                if (!isVerified) {
                     progress.clear();
                     printContents(terminal, new LogCopySummary(copy.contents()));
                 }
-                progress.printIfDue(copy::progressText);
+                isVerified = true;
             }
-            progress.clear();
-            if (once && !copy.isComplete()) {
-                throw new ToolException("the backup in " + backupDirectory + " is incomplete: it was interrupted while "
-                        + copy.progressText() + "; run the same command again to bring it up to date");
-            }
+        }
+        progress.clear();
+        if (!isVerified) {
+            throw new ToolException("the backup in " + to + " is incomplete: it was interrupted while "
+                    + copy.progressText() + "; run the same command again to bring it up to date");
+        } else if (!once) {
+            copy.verify();
             printContents(terminal, new LogCopySummary(copy.contents()));
         }
     }

@@ -69,7 +69,8 @@ final class ReplacementChecks {
                         .publicationTermBufferLength(TERM_LENGTH)
                         .errorHandler(ignored -> {}),
                 encryption))) {
-            if (RecordedLog.isReachable(driver.aeronDirectoryName(), old.archive(), localAddress, ANSWER_TIMEOUT_NS)
+            if (RecordedLog.isReachable(RecordedLog.remoteContext(
+                            driver.aeronDirectoryName(), old.archive(), localAddress, ANSWER_TIMEOUT_NS))
                     || encryption.unansweredCount() > 0) {
                 throw new ToolException("member " + member.id() + " still runs at " + old.ingress()
                         + ": stop it there ('systemctl stop stowage'), see that it stays stopped"

@@ -55,6 +55,14 @@ class ServerBackupTest {
                                     "--dir=" + restored)
                             .text())
                     .contains("kept");
+            assertThat(Cli.run(
+                                    "cluster",
+                                    "backup",
+                                    "--to=" + backup,
+                                    "--connect=tls:localhost:" + server.tlsPort(),
+                                    "--dir=" + restored)
+                            .errorLine(ExitCode.FAILED))
+                    .contains("another history");
         }
 
         final Path snapshot = new SnapshotStore(backup).list().getFirst().path();

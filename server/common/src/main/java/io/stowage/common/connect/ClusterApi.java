@@ -125,6 +125,10 @@ public final class ClusterApi {
         return sendToLeader("POST", "backup", null).json();
     }
 
+    public void confirmBackup(final long position) {
+        sendToLeader("POST", "backup", "verified=" + position);
+    }
+
     /**
      * Downloads one piece, starting at byte {@code offset}, of the backup that was made at log position
      * {@code position}.
@@ -193,7 +197,7 @@ public final class ClusterApi {
                 // wait.
                 final Response probe = leader == null ? send(endpoint, "GET", "status", null, timeout) : null;
                 final Response response = probe == null || probe.status() == HttpURLConnection.HTTP_OK
-                        ? send(endpoint, method, CLUSTER + route, query, WORK_TIMEOUT)
+                        ? send(endpoint, method, CLUSTER + route, query, query == null ? WORK_TIMEOUT : timeout)
                         : probe;
                 if (response.status() == HttpURLConnection.HTTP_OK) {
                     leader = endpoint;

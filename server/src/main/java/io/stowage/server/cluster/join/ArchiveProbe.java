@@ -48,12 +48,13 @@ final class ArchiveProbe implements AutoCloseable {
                 ctx.members().without(ctx.memberId()).members()) {
             final RecordedLog log = task.isEnded() || !isWanted.test(member.id())
                     ? null
-                    : RecordedLog.query(
-                            ctx.media().aeronDirectoryName(),
-                            member.archive(),
-                            ctx.members().member(ctx.memberId()).host(),
-                            REPLY_TIMEOUT_NS,
-                            new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions()));
+                    : RecordedLog.query(RecordedLog.remoteContext(
+                                    ctx.media().aeronDirectoryName(),
+                                    member.archive(),
+                                    ctx.members().member(ctx.memberId()).host(),
+                                    REPLY_TIMEOUT_NS)
+                            .credentialsSupplier(
+                                    new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions())));
             logs.compute(member.id(), (id, old) -> log);
         }
     }

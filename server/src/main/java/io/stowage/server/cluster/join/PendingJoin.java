@@ -178,12 +178,12 @@ final class PendingJoin {
      */
     private void requireAcceptedSecret(final int source) {
         if (ctx.canProveItself()
-                && RecordedLog.rejects(
-                        ctx.media().aeronDirectoryName(),
-                        ctx.members().member(source).archive(),
-                        ctx.members().member(ctx.memberId()).host(),
-                        SECRET_TIMEOUT_NS,
-                        new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions()))) {
+                && RecordedLog.rejects(RecordedLog.remoteContext(
+                                ctx.media().aeronDirectoryName(),
+                                ctx.members().member(source).archive(),
+                                ctx.members().member(ctx.memberId()).host(),
+                                SECRET_TIMEOUT_NS)
+                        .credentialsSupplier(new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions())))) {
             throw new ServerException(
                     "member " + source + " rejects the secret of member " + ctx.memberId()
                             + ", which a rotation, restore or adopt may have replaced; copy the file 'secrets' from another member");
@@ -263,7 +263,7 @@ final class PendingJoin {
                     return true;
                 }
                 if (copy.work() == 0) {
-                    if (leader.term() != LogState.NO_TERM || copy.hasSource()) {
+                    if (leader.term() != LogState.NO_TERM || copy.sourceMember() >= 0) {
                         makeSpace();
                     }
                     task.pause(1);

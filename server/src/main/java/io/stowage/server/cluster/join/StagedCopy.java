@@ -41,7 +41,7 @@ public final class StagedCopy {
     }
 
     public LogCopy start(final LogCopySource source) {
-        return LogCopy.start(staged.directory(), source);
+        return new LogCopy(staged.directory(), source);
     }
 
     /**

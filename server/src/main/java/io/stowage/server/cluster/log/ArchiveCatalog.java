@@ -41,9 +41,8 @@ final class ArchiveCatalog {
     ArchiveCatalog(final Path archive) throws IOException {
         file = archive.resolve(FILE);
         buffer = new UnsafeBuffer(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
-        final int alignment = alignment();
         int offset = CatalogHeaderDecoder.BLOCK_LENGTH;
-        while (alignment > 0 && offset + HEADER < buffer.capacity()) {
+        while (hasHeader(buffer) && offset + HEADER < buffer.capacity()) {
             final RecordingDescriptorHeaderDecoder header = header(offset);
             if (header.length() < RecordingDescriptorDecoder.BLOCK_LENGTH
                     || header.length() > buffer.capacity() - offset - HEADER) {
@@ -55,7 +54,7 @@ final class ArchiveCatalog {
                                 buffer,
                                 offset + HEADER,
                                 RecordingDescriptorDecoder.BLOCK_LENGTH,
-                                RecordingDescriptorDecoder.SCHEMA_VERSION);
+                                header.sbeSchemaVersion());
                 recordings.put(
                         found.recordingId(),
                         new Recording(
@@ -69,14 +68,14 @@ final class ArchiveCatalog {
                                 found.streamId()));
                 offsets.put(found.recordingId(), offset);
             }
-            offset += BitUtil.align(HEADER + header.length(), alignment);
+            offset += BitUtil.align(HEADER + header.length(), BitUtil.CACHE_LINE_LENGTH);
         }
     }
 
     /** Returns the offset of a catalog's first damaged entry, 0 for its header, or {@link IndexChecksums#INTACT}. */
     static int firstDamage(final UnsafeBuffer bytes) {
         int offset = CatalogHeaderDecoder.BLOCK_LENGTH;
-        if (bytes.capacity() < offset || bytes.getLong(0) == 0) {
+        if (!hasHeader(bytes)) {
             return IndexChecksums.INTACT;
         }
         long lastId = -1;
@@ -121,7 +120,7 @@ final class ArchiveCatalog {
      * catalog whose header was never flushed.
      */
     void stopOpenRecordings() throws IOException {
-        if (alignment() == 0) {
+        if (!hasHeader(buffer)) {
             Files.deleteIfExists(file);
         }
         for (final Recording recording : List.copyOf(recordings.values())) {
@@ -152,12 +151,8 @@ final class ArchiveCatalog {
         }
     }
 
-    private int alignment() {
-        return buffer.capacity() < CatalogHeaderDecoder.BLOCK_LENGTH
-                ? 0
-                : new CatalogHeaderDecoder()
-                        .wrap(buffer, 0, CatalogHeaderDecoder.BLOCK_LENGTH, CatalogHeaderDecoder.SCHEMA_VERSION)
-                        .alignment();
+    private static boolean hasHeader(final UnsafeBuffer bytes) {
+        return bytes.capacity() >= CatalogHeaderDecoder.BLOCK_LENGTH && bytes.getLong(0) != 0;
     }
 
     private RecordingDescriptorHeaderDecoder header(final int offset) {

@@ -8,6 +8,7 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
+import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import io.stowage.client.OwnDriver;
 import io.stowage.codecs.wire.DriverTime;
@@ -25,11 +26,14 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.status.CountersReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the newest snapshot of a running cluster and the log after it, and follows the log until closed. It uses
@@ -63,15 +67,17 @@ public final class LogCopy implements AutoCloseable {
     private static final long UNKNOWN = -1;
 
     private final Path to;
+    private final LogFiles files;
     private final LogCopySource source;
     private final ResourceStack opened = new ResourceStack();
     private final LogCopyEvents events = new LogCopyEvents();
     private final String aeronDirectory;
     private final ClusterBackup backup;
-    private final ErrorHandler silent = reportedByEvents -> {};
-    private volatile boolean hasEnded;
+    private final ErrorHandler errors = this::onError;
+    private final Map<Long, Long> recorded = new HashMap<>();
+    private volatile @Nullable String failure;
+    private boolean isSameHistory;
     private long target = UNKNOWN;
-    private long recordedBefore;
     private long progressNs = System.nanoTime();
     private long checkedNs = progressNs;
 
@@ -86,14 +92,14 @@ public final class LogCopy implements AutoCloseable {
         public static final long NO_SNAPSHOT = -1;
     }
 
-    private LogCopy(final Path to, final LogCopySource source) {
+    /** Starts to copy into a directory. Throws {@link ServerException} if it is not writable or is in use. */
+    public LogCopy(final Path to, final LogCopySource source) {
         this.to = to;
+        this.files = new LogFiles(to);
         this.source = source;
         try {
-            lock();
+            openDirectory();
             aeronDirectory = opened.keep(OwnDriver.launch(this::adjust)).aeronDirectoryName();
-            // In case a previous copy did not shut down cleanly.
-            stopOpenRecordings();
             opened.keep(Archive.launch(archiveContext()));
             backup = opened.keep(ClusterBackup.launch(backupContext()));
         } catch (final RuntimeException | Error e) {
@@ -103,34 +109,79 @@ public final class LogCopy implements AutoCloseable {
     }
 
     /**
-     * Starts to copy a running cluster's newest snapshot and log into the directory {@code to}. Throws
-     * {@link ServerException} if it is not writable or another copy is using it.
-     */
-    public static LogCopy start(final Path to, final LogCopySource source) {
-        try {
-            OwnerOnly.createDirectory(to);
-        } catch (final IOException e) {
-            throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
-        }
-        return new LogCopy(to, source);
-    }
-
-    /**
      * Runs one duty cycle, and returns the work count. Throws {@link ServerException} if the copy has failed or
      * stalled.
      */
     public int work() {
         final int workCount = backup.conductorAgentInvoker().invoke();
-        if (target == UNKNOWN && isFollowing()) {
-            target = queryTargetPosition();
+        if (state() == ClusterBackup.State.RESET_BACKUP) {
+            isSameHistory = false;
+        } else if (!isSameHistory && state() != ClusterBackup.State.BACKUP_QUERY) {
+            if (files.recordingLog().toFile().length() > 0) {
+                requireSameHistory();
+            }
+            isSameHistory = true;
+        }
+        if (state() == ClusterBackup.State.SNAPSHOT_RETRIEVE) {
+            target = UNKNOWN; // The log must reach the new snapshot.
+        } else if (target == UNKNOWN && state() == ClusterBackup.State.BACKING_UP) {
+            final RecordedLog log = RecordedLog.query(sourceArchive());
+            target = log == null ? UNKNOWN : log.end();
         }
         requireProgress();
         return workCount;
     }
 
-    /** Returns whether any member has accepted this copy's backup request so far, even if it has failed since. */
-    public boolean hasSource() {
-        return events.hasSource();
+    /** Returns the member that last accepted this copy's request, even if it has failed since, or -1. */
+    public int sourceMember() {
+        return events.sourceMember();
+    }
+
+    /** Reads back what a restore needs, and throws if it is damaged. */
+    public void verify() {
+        final ArchiveCheck.Damage damage =
+                new ArchiveCheck(files, backup.context().aeron().countersReader(), _ -> work()).run(false);
+        if (damage != null) {
+            throw new ServerException("the backup cannot be restored: " + damage.text() + "; use an empty directory");
+        }
+    }
+
+    /** Reports a verified backup to the cluster. It is complete again once it reaches the source's current position. */
+    public void confirm() {
+        try (AeronArchive member = AeronArchive.connect(sourceArchive())) {
+            IndexChecksums.addMissing(files.recordingLog());
+            files.write(LogFiles.SYNC, LogFiles.FLUSHED);
+            member.findLastMatchingRecording(0, "backup-verified", 0, 0);
+        } catch (final IOException | AeronException e) {
+            throw failed("the backup was not confirmed (" + e.getMessage() + ")");
+        }
+        target = UNKNOWN;
+    }
+
+    /** Runs before anything from a new connection is added to an existing copy. */
+    private void requireSameHistory() {
+        try (RecordingLog terms = new RecordingLog(files.cluster().toFile(), false);
+                AeronArchive member = AeronArchive.connect(sourceArchive())) {
+            final Recording log = new ArchiveCatalog(files.archive()).recording(terms.findLastTermRecordingId());
+            if (log != null && !LogContinuity.holds(log, Math.max(log.stop(), position()), member, source.host())) {
+                throw new IOException("it lacks the last entry");
+            }
+        } catch (final IOException | AeronException e) {
+            throw new ServerException(
+                    "the log of member " + sourceMember() + " does not continue " + to + " (" + e.getMessage()
+                            + "), which may be of another history, or older than the retained log: keep it, and use an empty directory");
+        }
+    }
+
+    private AeronArchive.Context sourceArchive() {
+        return RecordedLog.remoteContext(aeronDirectory, events.sourceArchive(), source.host(), QUERY_TIMEOUT_NS)
+                .credentialsSupplier(credentials());
+    }
+
+    private void onError(final Throwable error) {
+        if (String.valueOf(error.getMessage()).contains("CRC checksum mismatch")) {
+            failure = "a checksum error at the source ended the copy";
+        }
     }
 
     /**
@@ -187,38 +238,13 @@ public final class LogCopy implements AutoCloseable {
         return ClusterBackup.State.get(backup.context().stateCounter().get());
     }
 
-    private boolean isFollowing() {
-        return state() == ClusterBackup.State.BACKING_UP;
-    }
-
     private long position() {
         return backup.context().liveLogPositionCounter().get();
     }
 
-    /**
-     * Returns the sum of the copy's log position and the positions of its active recordings. Only a change matters,
-     * which indicates progress.
-     */
-    private long recorded() {
-        final CountersReader counters = backup.context().aeron().countersReader();
-        final long[] sum = {0};
-        counters.forEach((value, counterId, label) -> {
-            if (counters.getCounterTypeId(counterId) == RecordingPos.RECORDING_POSITION_TYPE_ID) {
-                sum[0] += value;
-            }
-        });
-        return sum[0] + position();
-    }
-
-    private long queryTargetPosition() {
-        final RecordedLog log = RecordedLog.query(
-                aeronDirectory, events.sourceArchive(), source.host(), QUERY_TIMEOUT_NS, credentials());
-        return log == null ? UNKNOWN : log.end();
-    }
-
     private void requireProgress() {
-        if (hasEnded) {
-            throw failed("the copy ended");
+        if (failure != null) {
+            throw failed(failure);
         }
         final boolean isHandshakeRefused = source.encryption().unansweredCount() >= MAX_UNANSWERED_HANDSHAKES
                 && System.nanoTime() - progressNs > Math.min(source.timeoutNs(), HANDSHAKE_TIMEOUT_NS);
@@ -232,30 +258,25 @@ public final class LogCopy implements AutoCloseable {
             return;
         }
         checkedNs = nowNs;
-        final long recorded = recorded();
-        if (recorded != recordedBefore) {
-            recordedBefore = recorded;
-            progressNs = nowNs;
-        } else if (!isComplete() && nowNs - progressNs > source.timeoutNs()) {
+        final CountersReader counters = backup.context().aeron().countersReader();
+        counters.forEach((long position, int counter, String _) -> {
+            final long id = RecordingPos.getRecordingId(counters, counter);
+            if (id >= 0 && position > recorded.getOrDefault(id, 0L)) {
+                recorded.put(id, position);
+                progressNs = nowNs;
+            }
+        });
+        if (nowNs - progressNs > source.timeoutNs()) {
             throw failed("no data received for " + TimeUnit.NANOSECONDS.toSeconds(source.timeoutNs()) + " s");
         }
     }
 
     private ServerException failed(final String what) {
-        return new ServerException(
-                what + " while " + progressText() + " ("
-                        + (events.lastFailure().isEmpty()
-                                ? "no member answers: a leader and a majority must run, and reach " + source.host()
-                                : "last: " + events.lastFailure())
-                        + "); a backup that is older than the cluster's retained log cannot be updated: use an empty directory");
-    }
-
-    private void stopOpenRecordings() {
-        try {
-            new ArchiveCatalog(to.resolve(ARCHIVE)).stopOpenRecordings();
-        } catch (final IOException e) {
-            throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
-        }
+        final String hint = sourceMember() >= 0
+                ? ""
+                : " (no member answers: a leader and a majority must run, and reach " + source.host() + ")";
+        return new ServerException(what + " while " + progressText()
+                + (events.lastFailure().isEmpty() ? hint : " (last: " + events.lastFailure() + ")"));
     }
 
     /** Returns a UDP port that is currently free. */
@@ -269,14 +290,21 @@ public final class LogCopy implements AutoCloseable {
         }
     }
 
-    private void lock() {
+    private void openDirectory() {
         try {
+            OwnerOnly.createDirectory(to);
             final FileChannel channel = opened.keep(
                     FileChannel.open(to.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
             if (channel.tryLock() == null) {
                 throw new ServerException(
                         "another backup is running in " + to + "; stop it, or choose another directory");
             }
+            final String damage = files.indexDamage(true);
+            if (damage != null) {
+                throw new ServerException(damage + "; use an empty directory");
+            }
+            // In case a previous copy did not shut down cleanly.
+            new ArchiveCatalog(files.archive()).stopOpenRecordings();
         } catch (final IOException e) {
             throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
         }
@@ -289,7 +317,7 @@ public final class LogCopy implements AutoCloseable {
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
                 .nameResolver(source.names())
-                .errorHandler(silent);
+                .errorHandler(errors);
     }
 
     private Archive.Context archiveContext() {
@@ -304,7 +332,7 @@ public final class LogCopy implements AutoCloseable {
                         .controlMtuLength(OwnDriver.MTU_LENGTH)
                         .controlResponseChannel("aeron:udp?endpoint=" + source.host() + ":0")
                         .credentialsSupplier(credentials())
-                        .errorHandler(silent))
+                        .errorHandler(errors))
                 .replicationChannel("aeron:udp?endpoint=" + source.host() + ":0")
                 .recordingEventsEnabled(false)
                 .threadingMode(ArchiveThreadingMode.SHARED)
@@ -315,7 +343,7 @@ public final class LogCopy implements AutoCloseable {
                 .fileSyncLevel(1)
                 .catalogFileSyncLevel(1)
                 .recordChecksum(FrameChecksums::onRecord)
-                .errorHandler(silent);
+                .errorHandler(errors);
     }
 
     private ClusterBackup.Context backupContext() {
@@ -334,7 +362,7 @@ public final class LogCopy implements AutoCloseable {
                         .controlRequestChannel("aeron:udp")
                         .controlResponseChannel("aeron:udp?endpoint=" + source.host() + ":0")
                         .credentialsSupplier(credentials())
-                        .errorHandler(silent))
+                        .errorHandler(errors))
                 .credentialsSupplier(credentials())
                 .sourceType(source.isLeaderOnly() ? ClusterBackup.SourceType.LEADER : ClusterBackup.SourceType.ANY)
                 .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
@@ -343,8 +371,8 @@ public final class LogCopy implements AutoCloseable {
                 .clusterBackupCoolDownIntervalNs(COOL_DOWN_NS)
                 .eventsListener(events)
                 .useAgentInvoker(true)
-                .errorHandler(silent)
-                .terminationHook(() -> hasEnded = true);
+                .errorHandler(errors)
+                .terminationHook(() -> failure = "the copy ended");
     }
 
     /** Creates the operator's credentials. Each thread needs its own instance. */

@@ -4,6 +4,7 @@ import io.aeron.cluster.ClusterBackupEventsListener;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Records the source member and the failures of a log copy. Confined to the copying thread. */
@@ -19,8 +20,6 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
     private @Nullable ClusterMember source;
     private int refusals;
     private String lastFailure = "";
-
-    LogCopyEvents() {}
 
     @Override
     public void onBackupQuery() {}
@@ -49,10 +48,6 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
     @Override
     public void onLiveLogProgress(final long recordingId, final long recordingPosCounterId, final long logPosition) {}
 
-    boolean hasSource() {
-        return source != null;
-    }
-
     boolean isRefused() {
         return refusals >= MAX_REFUSALS;
     }
@@ -66,7 +61,7 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
     }
 
     int sourceMember() {
-        return source().id();
+        return source == null ? -1 : source.id();
     }
 
     /**
@@ -74,13 +69,6 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
      * replied yet.
      */
     String sourceArchive() {
-        return source().archiveEndpoint();
-    }
-
-    private ClusterMember source() {
-        if (source == null) {
-            throw new IllegalStateException("no member has answered yet");
-        }
-        return source;
+        return Objects.requireNonNull(source).archiveEndpoint();
     }
 }

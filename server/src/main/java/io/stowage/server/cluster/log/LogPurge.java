@@ -25,27 +25,14 @@ import java.util.stream.Stream;
  *
  * <p>Entries of deleted snapshots stay in Aeron's recording log until the next start, which invalidates them. The
  * archive refuses to delete a recording that it is replaying.
+ *
+ * @param directory the archive directory.
+ * @param keepSnapshots the number of snapshots to retain, at least 1.
+ * @param keepBytes how much of the log to retain even if snapshots cover it.
  */
-final class LogPurge {
+record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
     /** The position to pass when no other member needs any of the log. */
     static final long UNBOUNDED = Long.MAX_VALUE;
-
-    private final Path directory;
-    private final int keepSnapshots;
-    private final long keepBytes;
-
-    /**
-     * Creates a purge with the given retention policy.
-     *
-     * @param directory the archive directory.
-     * @param keepSnapshots the number of snapshots to retain, at least 1.
-     * @param keepBytes how much of the log to retain even if snapshots cover it.
-     */
-    LogPurge(final Path directory, final int keepSnapshots, final long keepBytes) {
-        this.directory = directory;
-        this.keepSnapshots = keepSnapshots;
-        this.keepBytes = keepBytes;
-    }
 
     /**
      * The result of one purge of old log and snapshots.

@@ -27,36 +27,18 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
 
     private static final RecordedLog NONE = new RecordedLog(NO_RECORDING, 0, 0, 0, 0);
 
-    /**
-     * Queries a member's archive for its log.
-     *
-     * @param aeronDirectoryName the directory of a local media driver.
-     * @param archiveEndpoint the archive's {@code host:port}.
-     * @param host this machine's address, as reachable from the archive.
-     * @param timeoutNs the timeout for connecting and for each reply.
-     * @return the log's range, or null if the archive does not reply or refuses the request.
-     */
-    public static @Nullable RecordedLog query(
-            final String aeronDirectoryName,
-            final String archiveEndpoint,
-            final String host,
-            final long timeoutNs,
-            final CredentialsSupplier credentials) {
-        try (AeronArchive archive = connect(aeronDirectoryName, archiveEndpoint, host, timeoutNs, credentials)) {
+    /** Returns the range of a member's log, or null if its archive does not reply or refuses the request. */
+    public static @Nullable RecordedLog query(final AeronArchive.Context member) {
+        try (AeronArchive archive = AeronArchive.connect(member)) {
             return in(archive);
         } catch (final AeronException noAnswer) {
             return null;
         }
     }
 
-    /**
-     * Returns whether a member's archive replies, even if only to reject the unauthenticated request. The parameters
-     * are those of {@link #query}.
-     */
-    public static boolean isReachable(
-            final String aeronDirectoryName, final String archiveEndpoint, final String host, final long timeoutNs) {
-        try (AeronArchive archive =
-                connect(aeronDirectoryName, archiveEndpoint, host, timeoutNs, new NullCredentialsSupplier())) {
+    /** Returns whether a member's archive replies, even if only to reject the request. */
+    public static boolean isReachable(final AeronArchive.Context member) {
+        try (AeronArchive archive = AeronArchive.connect(member)) {
             return archive.state() != AeronArchive.State.CLOSED;
         } catch (final ArchiveException refused) {
             return true;
@@ -65,18 +47,10 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
         }
     }
 
-    /**
-     * Returns whether a member's archive replies and rejects the credentials. The parameters are those of {@link #query}.
-     */
-    public static boolean rejects(
-            final String aeronDirectoryName,
-            final String archiveEndpoint,
-            final String host,
-            final long timeoutNs,
-            final CredentialsSupplier credentials) {
+    /** Returns whether a member's archive replies and rejects the credentials. */
+    public static boolean rejects(final AeronArchive.Context member) {
         try {
-            connect(aeronDirectoryName, archiveEndpoint, host, timeoutNs, credentials)
-                    .close();
+            AeronArchive.connect(member).close();
             return false;
         } catch (final AeronException e) {
             return e instanceof ArchiveException refused
@@ -84,20 +58,16 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
         }
     }
 
-    private static AeronArchive connect(
-            final String aeronDirectoryName,
-            final String archiveEndpoint,
-            final String host,
-            final long timeoutNs,
-            final CredentialsSupplier credentials) {
-        return AeronArchive.connect(new AeronArchive.Context()
-                .controlMtuLength(OwnDriver.MTU_LENGTH)
+    
+    /** Returns the settings for connecting to a member's archive from {@code host}, this machine's address. */
+    public static AeronArchive.Context remoteContext(
+            final String aeronDirectoryName, final String archiveEndpoint, final String host, final long timeoutNs) {
+        return new AeronArchive.Context().controlMtuLength(OwnDriver.MTU_LENGTH)
                 .aeronDirectoryName(aeronDirectoryName)
                 .controlRequestChannel("aeron:udp?endpoint=" + archiveEndpoint)
                 .controlResponseChannel("aeron:udp?endpoint=" + host + ":0")
                 .messageTimeoutNs(timeoutNs)
-                .credentialsSupplier(credentials)
-                .errorHandler(alsoThrown -> {}));
+                .errorHandler(alsoThrown -> {});
     }
 
     /**
@@ -130,9 +100,8 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
             return NONE;
         }
         final RecordedLog last = found.getLast();
-        return last.end == AeronArchive.NULL_POSITION
-                ? last.endingAt(archive.getRecordingPosition(last.recordingId))
-                : last;
+        final long end = last.end < 0 ? archive.getRecordingPosition(last.recordingId) : last.end;
+return new RecordedLog(last.recordingId, last.start, end, last.termLength, last.segmentLength);
     }
 
     /** Returns the first position of the file that contains the given position. */
@@ -140,7 +109,5 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
         return AeronArchive.segmentFileBasePosition(start, Math.max(start, position), termLength, segmentLength);
     }
 
-    private RecordedLog endingAt(final long position) {
-        return new RecordedLog(recordingId, start, position, termLength, segmentLength);
-    }
+    
 }

@@ -56,11 +56,6 @@ public record Recording(
         return scan(from, Long.MAX_VALUE, (block, offset) -> {});
     }
 
-    /** Returns the start of the Aeron term that contains a position, or of the recording. A frame starts there. */
-    long termStart(final long position) {
-        return Math.max(start, position & -termLength);
-    }
-
     /**
      * Passes the frames from position {@code from} on to {@code frames}, each as a buffer and an offset. Stops at the
      * first invalid frame, at {@code to} or at the recording's end, and returns that position.

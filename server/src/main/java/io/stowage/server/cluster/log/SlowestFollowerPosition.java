@@ -12,17 +12,9 @@ import java.util.function.LongSupplier;
  * Supplies the oldest log position that a live follower still needs. Only the leader knows the followers' positions,
  * and members that are down are not considered. Thread-safe.
  */
-final class SlowestFollowerPosition implements LongSupplier {
+record SlowestFollowerPosition(File clusterDirectory, BooleanSupplier isLeader) implements LongSupplier {
     private static final long QUERY_TIMEOUT_MS = 2_000;
     private static final long LIVENESS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-
-    private final File clusterDirectory;
-    private final BooleanSupplier isLeader;
-
-    SlowestFollowerPosition(final File clusterDirectory, final BooleanSupplier isLeader) {
-        this.clusterDirectory = clusterDirectory;
-        this.isLeader = isLeader;
-    }
 
     /**
      * Returns the lowest log position of the followers that reported in the last ten seconds. Returns

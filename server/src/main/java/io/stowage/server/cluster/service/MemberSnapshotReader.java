@@ -108,7 +108,7 @@ final class MemberSnapshotReader implements AutoCloseable {
                     + PACKED_FORMAT + "; start the release that wrote it");
         }
         position = begunPosition;
-        intake = SnapshotIntake.begin(home);
+        intake = new SnapshotIntake(home);
     }
 
     private void onSession(final int state, final long sessionId, final long whenRefusedMs) {

@@ -60,6 +60,7 @@ public final class ArchiveAccess implements AuthorisationService {
 
     private final byte[] ownKey = new byte[KEY_LENGTH];
     private final BooleanSupplier allowsAnonymousReads;
+    private Runnable onBackup = () -> {};
 
     /**
      * Creates the access control for one archive.
@@ -70,6 +71,12 @@ public final class ArchiveAccess implements AuthorisationService {
     public ArchiveAccess(final SessionContext settings, final BooleanSupplier allowsAnonymousReads) {
         settings.random().nextBytes(ownKey);
         this.allowsAnonymousReads = allowsAnonymousReads;
+    }
+
+    /** Sets the handler for a backup's report that it is verified: a request that only {@code LogCopy.confirm} sends. */
+    public ArchiveAccess onBackup(final Runnable handler) {
+        onBackup = handler;
+        return this;
     }
 
     /** Returns the credentials that give this process's archive clients full access. */
@@ -105,7 +112,11 @@ public final class ArchiveAccess implements AuthorisationService {
             return allowsAnonymousReads.getAsBoolean();
         }
         final Principal principal = Principal.decode(encodedPrincipal);
-        return principal != null && (principal.role() == Role.MEMBER || principal.role() == Role.OPERATOR);
+        final Role role = principal == null ? null : principal.role();
+        if (role == Role.OPERATOR && actionId == FindLastMatchingRecordingRequestDecoder.TEMPLATE_ID) {
+            onBackup.run();
+        }
+        return role == Role.MEMBER || role == Role.OPERATOR;
     }
 
     /**

@@ -123,7 +123,7 @@ final class AeronContexts {
                 .controlChannel("aeron:udp?endpoint=" + me.archive())
                 .authenticatorSupplier(
                         () -> archiveAccess.authenticator(ctx.clusterId(), ctx.rulesHash(), ctx.sessions()))
-                .authorisationServiceSupplier(() -> archiveAccess)
+                .authorisationServiceSupplier(() -> archiveAccess.onBackup(storage::onBackup))
                 .archiveClientContext(new AeronArchive.Context()
                         .controlMtuLength(OwnDriver.MTU_LENGTH)
                         .errorHandler(errors)

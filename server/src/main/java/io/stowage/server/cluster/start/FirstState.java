@@ -17,7 +17,6 @@ public final class FirstState {
      */
     public static Engine load(final Path server, final Limits limits) {
         final Engine engine = new SnapshotStore(server).restore(limits).engine();
-        boolean isWhole = false;
         try {
             // A backup made over TLS has a snapshot but no journal.
             if (engine.position() == 0 || Files.exists(server.resolve("journal"))) {
@@ -25,12 +24,10 @@ public final class FirstState {
             }
             engine.verify();
             engine.forgetMemberList();
-            isWhole = true;
             return engine;
-        } finally {
-            if (!isWhole) {
-                engine.close();
-            }
+        } catch (final RuntimeException | Error e) {
+            engine.close();
+            throw e;
         }
     }
 }
