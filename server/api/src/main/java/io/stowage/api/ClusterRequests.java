@@ -122,8 +122,9 @@ final class ClusterRequests implements AutoCloseable {
             if (host.context() instanceof ClusterMemberContext) {
                 host.storage().replaceJournal(String.valueOf(e.getMessage()));
             }
-            made = backup.make(used, position); }
-final ObjectNode reply =
+            made = backup.make(used, position);
+        }
+        final ObjectNode reply =
                 ok().put("position", made.position()).put("bytes", made.bytes()).put("configuration", configuration);
         reply.put("history", HostDirectory.history(host.context().directory()));
         final ObjectNode sizes = reply.putObject("limits");

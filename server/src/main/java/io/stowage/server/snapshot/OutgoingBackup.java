@@ -41,7 +41,7 @@ public final class OutgoingBackup implements AutoCloseable {
         try (Engine engine = new SnapshotStore(directory).restore(limits).engine()) {
             final long deadlineNs = System.nanoTime() + JOURNAL_TIMEOUT_NS;
             // A journal that has just been replaced is empty, and its snapshot is enough.
-while (engine.position() < position) {
+            while (engine.position() < position) {
                 if (System.nanoTime() - deadlineNs > 0) {
                     throw new SnapshotException("the leader's journal ends at position " + engine.position()
                             + ", but its state is at " + position + "; check its free disk space and its log");

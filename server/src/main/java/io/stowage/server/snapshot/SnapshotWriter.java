@@ -1,5 +1,6 @@
 package io.stowage.server.snapshot;
 
+import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.engine.Engine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,9 +83,6 @@ final class SnapshotWriter {
     }
 
     static void forceParent(final Path target) throws IOException {
-        final Path directory = target.toAbsolutePath().getParent();
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DurableFiles.forceDirectory(target.toAbsolutePath().resolveSibling(""));
     }
 }

@@ -93,6 +93,26 @@ class DamagedStorageTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void shouldVoteWithItsOwnLogIfAnotherMemberFailsBeforeTheFetch() throws IOException {
+        try (TestCluster cluster = new TestCluster(directory, 3, Secrets.NONE).startAll()) {
+            createPool(cluster, "goldpool");
+            awaitCaughtUp(cluster, 0, 1, 2);
+            flip(cluster.directoryOf(0).resolve("archive"));
+            assertThatThrownBy(() -> cluster.await(() -> false, "no member leaves"))
+                    .hasMessage("member 0 failed");
+            cluster.stop(0);
+            cluster.stop(1);
+
+            cluster.start(0);
+
+            awaitCaughtUp(cluster, 0);
+            assertThat(pools(cluster)).contains("goldpool");
+            assertThat(cluster.directoryOf(0).resolve("entries-may-be-lost")).doesNotExist();
+        }
+    }
+
     /** Turns "goldpool" into "foldpool" once in each file, and returns the number of files changed. */
     private static int flip(final Path parent) throws IOException {
         int count = 0;

@@ -347,6 +347,7 @@ final class Adoption {
         for (final String name : MEMBER_FILES) {
             copy(from.resolve(name), merged.resolve(name));
         }
+        new LogFiles(merged).markRestoring();
         if (source == Source.BACKUP && LogRecovery.run(merged, null).condition() == LogState.Condition.UNUSABLE) {
             new LogFiles(merged).allowSalvage();
         }

@@ -204,6 +204,11 @@ final class ClusterBackupCommand implements Runnable {
                             () -> (connect == null && options.directory().isServerStarting())
                                     || connection.api().isStarting(),
                             () -> BackupDownload.run(connection.api(), backupDirectory));
+            final String[] kept = backupDirectory.toFile().list((_, name) -> name.startsWith("previous-"));
+            if (kept != null && kept.length > 0) {
+                terminal.error("warning: earlier backups of unknown history in " + to + "/previous-*: " + kept.length
+                        + "; delete those that you do not need");
+            }
             terminal.line(
                     json
                             ? Json.line(Json.object("position", saved.position(), "bytes", saved.bytes()))

@@ -122,7 +122,9 @@ class BackupHistoryTest {
             // Version 0.5 wrote no history.
             Files.delete(scratch.resolve("backup/history"));
             createPool("later");
-            backup("clients/operator").succeeded();
+            final Outcome second = backup("clients/operator");
+            second.succeeded();
+            assertThat(second.result().err()).contains("previous-*: 1");
         }
         try (DirectoryStream<Path> kept = Files.newDirectoryStream(scratch.resolve("backup"), "previous-*")) {
             assertThat(restored(kept.iterator().next().toString()))

@@ -152,9 +152,11 @@ final class MembershipWatch implements AutoCloseable {
                             System.nanoTime());
             reportForeignMembers(rules);
             if (repair.review(rules, member.storage(), System.nanoTime())) {
-                files.markIncomplete("its stored data is damaged");
+                if (rules.own().condition() == Condition.INTACT) {
+                    files.markIncomplete(DamageRepair.CAUSE);
+                }
                 throw new ServerException(
-                        "its stored data is damaged; start it again, and it fetches the state from the leader");
+                        DamageRepair.CAUSE + "; start it again, and it fetches the state from the leader");
             }
             rules.cluster().forEach(peer -> member.storage().onBackup(peer.lastBackupMs()));
             if (rules.own().hasLeader()) {

@@ -104,6 +104,16 @@ final class PendingJoin {
                         ctx.memberId(),
                         replying(rules));
             }
+            if (own.log().cause().equals(DamageRepair.CAUSE)
+                    && rules.confirmedLeader().isEmpty()) {
+                if (System.nanoTime() - startNs < 3 * ctx.elections().electionTimeoutNs()) {
+                    continue;
+                }
+                LOGGER.warn("member {} postpones its repair, because the others have no leader", ctx.memberId());
+                new LogFiles(ctx.directory()).markCaughtUp();
+                own.markIntact();
+                return true;
+            }
             switch (decide(rules)) {
                 case JoinRules.Wait wait ->
                     report(wait.awaited() + " (" + own.log().cause() + "; members that reply: " + replying(rules)

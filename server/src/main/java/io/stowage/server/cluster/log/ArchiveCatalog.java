@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,9 +82,9 @@ final class ArchiveCatalog {
         long lastId = -1;
         for (int length; offset + HEADER < bytes.capacity() && (length = bytes.getInt(offset)) != 0; ) {
             final int stored = bytes.getInt(offset + RecordingDescriptorHeaderDecoder.checksumEncodingOffset());
-            if (length < 0
+            if (length < RecordingDescriptorDecoder.BLOCK_LENGTH
                     || length > bytes.capacity() - offset - HEADER
-                    || checksum(bytes, offset + HEADER, length) != stored) {
+                    || !matches(bytes, offset + HEADER, length, stored)) {
                 return offset;
             }
             lastId = bytes.getLong(offset + HEADER + RecordingDescriptorDecoder.recordingIdEncodingOffset());
@@ -93,6 +94,16 @@ final class ArchiveCatalog {
                 && bytes.getInt(CatalogHeaderDecoder.alignmentEncodingOffset()) == BitUtil.CACHE_LINE_LENGTH
                 && bytes.getLong(CatalogHeaderDecoder.nextRecordingIdEncodingOffset()) > lastId;
         return isValid ? IndexChecksums.INTACT : 0;
+    }
+
+    /** Releases before 0.5 had Aeron stop an interrupted recording, which leaves the CRC of the open entry. */
+    private static boolean matches(final UnsafeBuffer bytes, final int offset, final int length, final int stored) {
+
+        final UnsafeBuffer open = new UnsafeBuffer(Arrays.copyOfRange(bytes.byteArray(), offset, offset + length));
+        final boolean isStopped = open.getLong(RecordingDescriptorDecoder.stopPositionEncodingOffset()) >= 0
+                && open.getLong(RecordingDescriptorDecoder.stopTimestampEncodingOffset()) >= 0;
+        new RecordingDescriptorEncoder().wrap(open, 0).stopPosition(-1).stopTimestamp(-1);
+        return checksum(bytes, offset, length) == stored || (isStopped && checksum(open, 0, length) == stored);
     }
 
     static int checksum(final UnsafeBuffer bytes, final int offset, final int length) {

@@ -49,15 +49,19 @@ record ArchiveCheck(LogFiles files, CountersReader counters, IntConsumer onRead)
         }
     }
 
-    private @Nullable String scan(final @Nullable Recording recording, final long from, final long to)
-            throws IOException {
+    private @Nullable String scan(final @Nullable Recording recording, final long from, final long to) {
         if (recording == null) {
             return "a recording is missing in " + files.archive();
         }
         final int counter = RecordingPos.findCounterIdByRecording(counters, recording.id(), -1);
         final long start = Math.max(from, recording.start());
         final long end = Math.min(to, counter < 0 ? recording.stop() : counters.getCounterValue(counter));
-        final long valid = end <= start ? end : recording.scan(start, end, (in, at) -> onRead.accept(in.getInt(at)));
-        return valid >= end ? null : recording.segment(valid) + " is damaged at position " + valid;
+        try {
+            final long valid =
+                    end <= start ? end : recording.scan(start, end, (in, at) -> onRead.accept(in.getInt(at)));
+            return valid >= end ? null : recording.segment(valid) + " is damaged at position " + valid;
+        } catch (final IOException e) {
+            return "recording " + recording.id() + " in " + files.archive() + " cannot be read: " + e;
+        }
     }
 }

@@ -16,7 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterSnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSnapshotSchedule.class);
-    private static final String THREAD_NAME = "stowage-cluster-snapshots";
     private static final long CHECK_INTERVAL_MS = 200;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
@@ -60,7 +59,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         this.loaded = loaded;
         this.snapshots = snapshots;
         this.takeSnapshot = takeSnapshot;
-        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, errorHandler);
+        this.task = new PeriodicTask("stowage-cluster-snapshots", CHECK_INTERVAL_MS, this::check, errorHandler);
         task.start();
     }
 

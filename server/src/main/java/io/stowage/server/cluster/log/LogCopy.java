@@ -299,12 +299,7 @@ public final class LogCopy implements AutoCloseable {
                 throw new ServerException(
                         "another backup is running in " + to + "; stop it, or choose another directory");
             }
-            final String damage = files.indexDamage(true);
-            if (damage != null) {
-                throw new ServerException(damage + "; use an empty directory");
-            }
-            // In case a previous copy did not shut down cleanly.
-            new ArchiveCatalog(files.archive()).stopOpenRecordings();
+            LogRecovery.reopenCopy(files);
         } catch (final IOException e) {
             throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
         }

@@ -30,6 +30,7 @@ public record LogFiles(Path directory) {
     static final String FLUSHED = "batch";
     static final String SYNC = "log-sync";
     static final String INCOMPLETE = "log-incomplete";
+    static final String RESTORING = "restoring";
     static final String DAMAGED = "log-damaged";
     static final String UNUSABLE = "log-unusable";
 
@@ -67,6 +68,11 @@ public record LogFiles(Path directory) {
     /** Makes the next start fetch the state, but keeps the log as a fallback for when no majority has an intact one. */
     public void markIncomplete(final String cause) throws IOException {
         write(INCOMPLETE, cause);
+    }
+
+    /** Makes the recovery of a scratch copy ignore damage before a snapshot, and only warn of a damaged catalog. */
+    public void markRestoring() throws IOException {
+        write(DAMAGED, RESTORING);
     }
 
     public void markCaughtUp() throws IOException {
@@ -156,8 +162,6 @@ public record LogFiles(Path directory) {
     }
 
     void write(final String name, final String text) throws IOException {
-        if (!text.equals(read(name))) {
-            DurableFiles.replace(cluster().resolve(name), text + '\n');
-        }
+        DurableFiles.replaceIfChanged(cluster().resolve(name), text + '\n');
     }
 }

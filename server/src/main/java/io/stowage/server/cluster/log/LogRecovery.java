@@ -65,7 +65,14 @@ public final class LogRecovery {
         try {
             final LogFiles files = new LogFiles(directory);
             final String damage = files.indexDamage(true);
-            return damage == null ? new LogRecovery(files, aeronDirectory).recover() : LogState.unusable(damage);
+            if (damage != null) {
+                // Frames are verified on their own, so a wrong catalog can lose entries, but not change them.
+                if (!damage.contains(ArchiveCatalog.FILE) || !LogFiles.RESTORING.equals(files.read(LogFiles.DAMAGED))) {
+                    return LogState.unusable(damage);
+                }
+                files.markIncomplete("its catalog is damaged");
+            }
+            return new LogRecovery(files, aeronDirectory).recover();
         } catch (final ClusterException e) {
             return LogState.unusable("its recording.log is damaged (" + e.getMessage() + ")");
         } catch (final IOException e) {
@@ -74,6 +81,37 @@ public final class LogRecovery {
                             + "); check the disk",
                     e);
         }
+    }
+
+    /** Closes the recordings of a copy that was killed. Throws rather than erase more of its log than a torn write. */
+    static void reopenCopy(final LogFiles files) throws IOException {
+        final String damage = files.indexDamage(true);
+        if (damage != null) {
+            throw new ServerException(damage + "; use an empty directory");
+        }
+        final LogRecovery copy = new LogRecovery(files, null);
+        final List<Entry> entries = Files.exists(files.recordingLog()) ? copy.entries() : List.of();
+        final List<Entry> terms = ofType(entries, RecordingLog.ENTRY_TYPE_TERM);
+        final Recording log = terms.isEmpty() ? null : copy.catalog.recording(terms.getLast().recordingId);
+        if (log != null && log.isOpen()) {
+            final long end = validEnd(log, copy.readablePositions(ofType(entries, RecordingLog.ENTRY_TYPE_SNAPSHOT)));
+            if (log.writtenBeyond(end) > 0 && !log.isUnwrittenAt(end)) {
+                throw new ServerException(log.segment(end) + " is damaged at " + end + "; use an empty directory");
+            }
+            copy.catalog.stop(log, end);
+        }
+        copy.catalog.stopOpenRecordings();
+    }
+
+    /** Returns the end of the valid log after the newest snapshot that it continues, or else after its start. */
+    private static long validEnd(final Recording log, final NavigableSet<Long> snapshots) throws IOException {
+        for (final long snapshot : snapshots.tailSet(log.start(), true).descendingSet()) {
+            final long end = log.validEnd(snapshot);
+            if (end > snapshot) {
+                return end;
+            }
+        }
+        return log.validEnd(log.start());
     }
 
     private LogState recover() throws IOException {
@@ -104,8 +142,14 @@ public final class LogRecovery {
             throws IOException {
         final NavigableSet<Long> readable = readablePositions(snapshots);
         final long newest = readable.isEmpty() ? log.start() : Math.max(log.start(), readable.last());
-        final boolean isSuperseded = files.read(LogFiles.DAMAGED) != null && log.validEnd(newest) > newest;
-        final long end = log.validEnd(wasFlushed || isSuperseded ? newest : log.start());
+        final long end;
+        try {
+            end = wasFlushed
+                    ? log.validEnd(newest)
+                    : validEnd(log, files.read(LogFiles.DAMAGED) == null ? new TreeSet<>() : readable);
+        } catch (final IOException e) {
+            return LogState.unusable("its log in " + files.archive() + " cannot be read (" + e + ")");
+        }
         final long knownEnd = Stream.concat(terms.stream(), snapshots.stream())
                 .mapToLong(entry ->
                         entry.type == RecordingLog.ENTRY_TYPE_TERM ? entry.termBaseLogPosition : entry.logPosition)
@@ -173,7 +217,13 @@ public final class LogRecovery {
                 continue;
             }
             // Aeron lists a snapshot once it is written, which can be just before its recording is stopped.
-            final long end = recording.validEnd(recording.start());
+            final long end;
+            try {
+                end = recording.validEnd(recording.start());
+            } catch (final IOException e) {
+                LOGGER.warn("{} cannot be read: {}", recording.segment(recording.start()), e.toString());
+                continue;
+            }
             final boolean isWhole =
                     recording.isOpen() ? wasFlushed || end >= lastRecorded(recording) : end == recording.stop();
             if (isWhole && end > recording.start() && !withOnePart.add(part.logPosition)) {

@@ -4,8 +4,6 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.exceptions.AeronException;
-import io.aeron.security.CredentialsSupplier;
-import io.aeron.security.NullCredentialsSupplier;
 import io.stowage.client.OwnDriver;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,11 +56,11 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
         }
     }
 
-    
     /** Returns the settings for connecting to a member's archive from {@code host}, this machine's address. */
     public static AeronArchive.Context remoteContext(
             final String aeronDirectoryName, final String archiveEndpoint, final String host, final long timeoutNs) {
-        return new AeronArchive.Context().controlMtuLength(OwnDriver.MTU_LENGTH)
+        return new AeronArchive.Context()
+                .controlMtuLength(OwnDriver.MTU_LENGTH)
                 .aeronDirectoryName(aeronDirectoryName)
                 .controlRequestChannel("aeron:udp?endpoint=" + archiveEndpoint)
                 .controlResponseChannel("aeron:udp?endpoint=" + host + ":0")
@@ -101,13 +99,11 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
         }
         final RecordedLog last = found.getLast();
         final long end = last.end < 0 ? archive.getRecordingPosition(last.recordingId) : last.end;
-return new RecordedLog(last.recordingId, last.start, end, last.termLength, last.segmentLength);
+        return new RecordedLog(last.recordingId, last.start, end, last.termLength, last.segmentLength);
     }
 
     /** Returns the first position of the file that contains the given position. */
     long segmentBase(final long position) {
         return AeronArchive.segmentFileBasePosition(start, Math.max(start, position), termLength, segmentLength);
     }
-
-    
 }

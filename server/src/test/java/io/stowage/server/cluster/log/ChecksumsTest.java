@@ -1,7 +1,10 @@
 package io.stowage.server.cluster.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aeron.archive.codecs.RecordingDescriptorEncoder;
+import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.TestCluster;
@@ -18,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Flips each bit of frames and index entries that a real member has written. */
 @Timeout(300)
@@ -110,6 +115,66 @@ class ChecksumsTest {
         flip(file, from * 8 + 1);
         assertThat(LogRecovery.run(files.directory(), null).condition()).isEqualTo(LogState.Condition.UNUSABLE);
         Files.write(file, intact);
+    }
+
+    @Test
+    void shouldAcceptACatalogEntryThatAeronStoppedWithoutANewChecksum(@TempDir final Path scratch) throws IOException {
+        final LogFiles killed = killedCopy(scratch);
+        final Path catalog = killed.archive().resolve(ArchiveCatalog.FILE);
+        final UnsafeBuffer bytes = new UnsafeBuffer(Files.readAllBytes(catalog));
+        new RecordingDescriptorEncoder()
+                .wrap(bytes, 2 * HEADER)
+                .stopPosition(log().stop())
+                .stopTimestamp(1);
+        Files.write(catalog, bytes.byteArray());
+
+        assertThat(killed.indexDamage(false)).isNull();
+    }
+
+    @Test
+    void shouldNotTruncateAKilledBackupAtADamagedFrame(@TempDir final Path scratch) throws IOException {
+        final LogFiles killed = killedCopy(scratch);
+        final Path segment = killed.archive().resolve("0-0.rec");
+        final int inLastFrame = (frames(log()).getLast() + HEADER) * 8;
+        flip(segment, HEADER * 8);
+        flip(segment, inLastFrame);
+        assertThatThrownBy(() -> LogRecovery.reopenCopy(killed)).hasMessageContaining("is damaged");
+
+        flip(segment, inLastFrame);
+        LogRecovery.reopenCopy(killed);
+        killed.allowSalvage();
+        killed.markRestoring();
+        assertThat(LogRecovery.run(scratch, null).end()).isEqualTo(log().stop());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0-0.rec", "1-0.rec"})
+    void shouldTreatAReadErrorAsDamage(final String name, @TempDir final Path scratch) throws IOException {
+        final Path segment = killedCopy(scratch).archive().resolve(name);
+        Files.delete(segment);
+        Files.createDirectory(segment);
+
+        assertThat(LogRecovery.run(scratch, null).condition()).isEqualTo(LogState.Condition.UNUSABLE);
+    }
+
+    /** Copies the member's files, and reopens the log's catalog entry, which is the first. */
+    private LogFiles killedCopy(final Path scratch) throws IOException {
+        try (Stream<Path> paths = Files.walk(files.directory())) {
+            for (final Path path : paths.skip(1).toList()) {
+                Files.copy(path, scratch.resolve(files.directory().relativize(path)));
+            }
+        }
+        final Path catalog = scratch.resolve("archive").resolve(ArchiveCatalog.FILE);
+        final UnsafeBuffer bytes = new UnsafeBuffer(Files.readAllBytes(catalog));
+        new RecordingDescriptorEncoder()
+                .wrap(bytes, 2 * HEADER)
+                .stopPosition(-1)
+                .stopTimestamp(-1);
+        new RecordingDescriptorHeaderEncoder()
+                .wrap(bytes, HEADER)
+                .checksum(ArchiveCatalog.checksum(bytes, 2 * HEADER, bytes.getInt(HEADER)));
+        Files.write(catalog, bytes.byteArray());
+        return new LogFiles(scratch);
     }
 
     private boolean isReplayed(final UnsafeBuffer block, final List<Integer> frames, final int count)
