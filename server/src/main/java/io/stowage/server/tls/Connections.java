@@ -20,6 +20,9 @@ public final class Connections {
     /** Netty accepts up to 16 connections at once. */
     static final int MAX_UNAUTHENTICATED = 1_024 - 16;
 
+    /** Silent connections are closed in batches, because finding them takes a pass over the table. */
+    private static final int SILENT_BATCH = 64;
+
     /** A client has this long for each step of its handshake before it may be evicted. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -78,12 +81,16 @@ public final class Connections {
      */
     boolean makeSpace(final long nowNs) {
         while (unauthenticated.size() >= MAX_UNAUTHENTICATED) {
-            final Handshake oldest = Share.largestGroup(unauthenticated.values(), Handshake::kind)
-                    .getFirst();
-            if (oldest.isQueued || nowNs - oldest.sinceNs < GRACE_NS) {
+            final List<Handshake> group = Share.largestGroup(unauthenticated.values(), Handshake::kind);
+            final Handshake oldest = group.getFirst();
+            if (oldest.steps == 0 && group.size() > MAX_UNAUTHENTICATED / 2) {
+                // Waiting for so many silent connections would keep everyone else in the listen backlog.
+                group.subList(0, SILENT_BATCH).forEach(each -> close(each.caller));
+            } else if (oldest.isQueued || nowNs - oldest.sinceNs < GRACE_NS) {
                 return false;
+            } else {
+                close(oldest.caller);
             }
-            close(oldest.caller);
         }
         return true;
     }

@@ -91,6 +91,7 @@ public final class TlsListener implements AutoCloseable {
             Thread.ofPlatform().daemon().name("stowage-tls-handshakes").factory());
     private volatile @Nullable Channel serverChannel;
     private volatile boolean hasAcceptFailed;
+    private long acceptFailedNs;
     private String lastRefusal = "";
     private long loggedCount;
     private long nextLogNs = System.nanoTime();
@@ -188,6 +189,7 @@ public final class TlsListener implements AutoCloseable {
                     @Override
                     public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
                         hasAcceptFailed = true;
+                        acceptFailedNs = System.nanoTime();
                         context.fireExceptionCaught(error);
                     }
                 })
@@ -361,6 +363,10 @@ public final class TlsListener implements AutoCloseable {
         // Allow one handshake timeout for TLS, and one for authentication.
         connections.closeUnauthenticated(nowNs - 2 * host.context().sessions().handshakeTimeoutNs());
         connections.closeRevoked(host.context().sessions().access(), nowNs);
+        // Netty retries every second while a connection waits, so an older failure holds up nobody.
+        if (nowNs - acceptFailedNs > TimeUnit.SECONDS.toNanos(3)) {
+            hasAcceptFailed = false;
+        }
         if (serverChannel != null && !hasAcceptFailed) {
             serverChannel.config().setAutoRead(connections.makeSpace(nowNs));
         }

@@ -79,9 +79,17 @@ class ConnectionsTest {
         final Caller slow = accept();
         connections.onHandshakeStep(slow, false, 0);
         IntStream.range(0, Connections.MAX_UNAUTHENTICATED).forEach(_ -> accept());
+        assertThat(connections.makeSpace(0)).isTrue();
+        assertThat(slow.channel().isOpen()).isTrue();
+    }
+
+    @Test
+    void shouldWaitForHandshakesThatHaveBegun() {
+        IntStream.range(0, Connections.MAX_UNAUTHENTICATED)
+                .forEach(_ -> connections.onHandshakeStep(accept(), false, 0));
+
         assertThat(connections.makeSpace(0)).isFalse();
         assertThat(connections.makeSpace(MINUTE_NS)).isTrue();
-        assertThat(slow.channel().isOpen()).isTrue();
     }
 
     private AuthenticatedClient client(final Role role) {

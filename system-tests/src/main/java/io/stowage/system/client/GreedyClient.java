@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 
@@ -24,6 +25,7 @@ public final class GreedyClient {
     /** Just above the default of {@code tls.max-connections}. */
     private static final int SILENT_CONNECTIONS = 16_500;
 
+    private static final long CONNECTING_NS = TimeUnit.SECONDS.toNanos(20);
     private static final int LEAKED_PER_THREAD = 64;
 
     private final Queue<Socket> leaked = new ConcurrentLinkedQueue<>();
@@ -51,8 +53,9 @@ public final class GreedyClient {
     }
 
     private void connectSilently(final InetSocketAddress address) {
+        final long startNs = System.nanoTime();
         try {
-            for (int i = 0; i < SILENT_CONNECTIONS; i++) {
+            for (int i = 0; i < SILENT_CONNECTIONS && System.nanoTime() - startNs < CONNECTING_NS; i++) {
                 final Socket socket = new Socket(Proxy.NO_PROXY);
                 leaked.add(socket);
                 socket.setSoLinger(true, 0);
