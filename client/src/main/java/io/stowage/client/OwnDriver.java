@@ -4,12 +4,12 @@ import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.stowage.codecs.wire.Protocol;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
-import org.agrona.SystemUtil;
 
 /**
  * A small, single-threaded Aeron media driver embedded in this process. {@link SessionContext#embeddedDriver} starts
@@ -20,8 +20,6 @@ import org.agrona.SystemUtil;
  * processes are removed at the next launch.
  */
 public final class OwnDriver implements AutoCloseable {
-    /** The longest Aeron datagram, unless {@code aeron.mtu.length} is set. Encrypted and over IPv6, it fits an MTU of 1,280. */
-    public static final int MTU_LENGTH = SystemUtil.getSizeAsInt(Configuration.MTU_LENGTH_PROP_NAME, 1_184);
 
     /**
      * The length of the driver's Aeron term buffers. It equals that of a cluster's ingress, and allows commands of up
@@ -90,7 +88,7 @@ public final class OwnDriver implements AutoCloseable {
         final MediaDriver.Context context = new MediaDriver.Context()
                 .aeronDirectoryName(directory.toString())
                 .dirDeleteOnShutdown(true)
-                .mtuLength(MTU_LENGTH)
+                .mtuLength(Protocol.MTU_LENGTH)
                 .nameResolver(AddressCache.shared())
                 .sendChannelEndpointSupplier(IngressEndpoint::new)
                 .threadingMode(ThreadingMode.SHARED)

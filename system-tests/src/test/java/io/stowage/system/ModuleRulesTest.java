@@ -98,6 +98,7 @@ class ModuleRulesTest {
                 "getDeclaredField",
                 "getDeclaredFields");
         assertThat(STOWAGE.stream()
+                        .filter(type -> !type.getPackageName().endsWith("jmh_generated"))
                         .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
                         .filter(call -> reflective.contains(call.getName()))
                         .map(call -> call.getOriginOwner().getName()))

@@ -1,5 +1,7 @@
 package io.stowage.codecs.wire;
 
+import org.agrona.SystemUtil;
+
 /** Constants that clients and servers must agree on before the first message. */
 public final class Protocol {
     /**
@@ -27,6 +29,9 @@ public final class Protocol {
      * The maximum number of entries in one repeating group of a command. A command with more is refused as malformed.
      */
     public static final int MAX_GROUP_ENTRIES = 16_384;
+
+    /** The longest Aeron datagram, unless {@code aeron.mtu.length} is set. Encrypted and over IPv6, it fits an MTU of 1,280. */
+    public static final int MTU_LENGTH = SystemUtil.getSizeAsInt("aeron.mtu.length", 1_184);
 
     /** The bits of NVMe's critical warning that are sent in {@code diskExtendedWarnings} instead of {@code diskWarnings}. */
     public static final int EXTENDED_DISK_WARNINGS = 0xC0;

@@ -5,7 +5,7 @@ import static io.aeron.driver.status.SystemCounterDescriptor.INVALID_PACKETS;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.exceptions.ActiveDriverException;
-import io.stowage.client.OwnDriver;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.CrowdedDriver;
 import io.stowage.server.MediaContext;
 import io.stowage.server.ServerException;
@@ -188,7 +188,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         return new MediaDriver.Context()
                 .aeronDirectoryName(media.aeronDirectoryName())
                 .dirDeleteOnShutdown(true)
-                .mtuLength(OwnDriver.MTU_LENGTH)
+                .mtuLength(Protocol.MTU_LENGTH)
                 .warnIfDirectoryExists(false)
                 .threadingMode(media.threadingMode())
                 .sharedIdleStrategy(media.idleStrategySupplier().get())

@@ -8,7 +8,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
-import io.stowage.client.OwnDriver;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -52,7 +52,7 @@ final class ConsensusFilter implements DatagramFilter {
     private final Map<Integer, Sender> senders = new ConcurrentHashMap<>();
 
     /** The longest datagram of any stream that this member has sent. Old recordings keep their own limit. */
-    volatile int mtuLength = OwnDriver.MTU_LENGTH;
+    volatile int mtuLength = Protocol.MTU_LENGTH;
 
     private volatile boolean requiresTag;
 

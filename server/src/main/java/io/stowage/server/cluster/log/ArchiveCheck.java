@@ -4,6 +4,8 @@ import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterException;
+import io.stowage.server.aeron.ArchiveCatalog;
+import io.stowage.server.aeron.Recording;
 import io.stowage.server.snapshot.StorageStatus;
 import java.io.IOException;
 import java.util.function.IntConsumer;

@@ -13,8 +13,13 @@ import io.aeron.security.CredentialsSupplier;
 import io.stowage.client.OwnDriver;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.HostPort;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.ServerException;
+import io.stowage.server.aeron.ArchiveCatalog;
+import io.stowage.server.aeron.FrameChecksums;
+import io.stowage.server.aeron.IndexChecksums;
+import io.stowage.server.aeron.Recording;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.driver.DriverClock;
 import io.stowage.server.driver.EncryptedEndpoints;
@@ -324,7 +329,7 @@ public final class LogCopy implements AutoCloseable {
                 .controlChannelEnabled(false)
                 .lowStorageSpaceThreshold(LogRetention.ARCHIVE_MIN_FREE_BYTES)
                 .archiveClientContext(new AeronArchive.Context()
-                        .controlMtuLength(OwnDriver.MTU_LENGTH)
+                        .controlMtuLength(Protocol.MTU_LENGTH)
                         .controlResponseChannel("aeron:udp?endpoint=" + source.host() + ":0")
                         .credentialsSupplier(credentials())
                         .errorHandler(errors))
@@ -353,7 +358,7 @@ public final class LogCopy implements AutoCloseable {
                 .consensusChannel("aeron:udp?endpoint=" + source.host() + ':' + freePort(source.host()))
                 .catchupEndpoint(source.host() + ":0")
                 .clusterArchiveContext(new AeronArchive.Context()
-                        .controlMtuLength(OwnDriver.MTU_LENGTH)
+                        .controlMtuLength(Protocol.MTU_LENGTH)
                         .controlRequestChannel("aeron:udp")
                         .controlResponseChannel("aeron:udp?endpoint=" + source.host() + ":0")
                         .credentialsSupplier(credentials())

@@ -8,6 +8,8 @@ import io.aeron.cluster.RecordingLog.Entry;
 import io.aeron.cluster.client.ClusterException;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.server.ServerException;
+import io.stowage.server.aeron.ArchiveCatalog;
+import io.stowage.server.aeron.Recording;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.members.ElectionCounter;
 import io.stowage.server.host.HostDirectory;

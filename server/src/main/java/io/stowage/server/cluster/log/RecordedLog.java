@@ -4,7 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.exceptions.AeronException;
-import io.stowage.client.OwnDriver;
+import io.stowage.codecs.wire.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +60,7 @@ public record RecordedLog(long recordingId, long start, long end, int termLength
     public static AeronArchive.Context remoteContext(
             final String aeronDirectoryName, final String archiveEndpoint, final String host, final long timeoutNs) {
         return new AeronArchive.Context()
-                .controlMtuLength(OwnDriver.MTU_LENGTH)
+                .controlMtuLength(Protocol.MTU_LENGTH)
                 .aeronDirectoryName(aeronDirectoryName)
                 .controlRequestChannel("aeron:udp?endpoint=" + archiveEndpoint)
                 .controlResponseChannel("aeron:udp?endpoint=" + host + ":0")

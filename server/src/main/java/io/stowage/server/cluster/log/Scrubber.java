@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.log;
 
 import io.aeron.Aeron;
+import io.stowage.server.aeron.IndexChecksums;
 import io.stowage.server.host.Host;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalRetention;

@@ -5,6 +5,8 @@ import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEventDecoder;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.stowage.server.aeron.ArchiveCatalog;
+import io.stowage.server.aeron.Recording;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;

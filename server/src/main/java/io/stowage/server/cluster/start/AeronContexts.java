@@ -9,13 +9,13 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
-import io.stowage.client.OwnDriver;
 import io.stowage.codecs.wire.DriverTime;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.aeron.FrameChecksums;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.join.JoinGate;
-import io.stowage.server.cluster.log.FrameChecksums;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.log.RecordedLog;
@@ -69,7 +69,7 @@ final class AeronContexts {
     private static final long ELECTION_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** A snapshot is sent to other machines in the frames that it was recorded with. */
-    private static final String SNAPSHOT_CHANNEL = "aeron:ipc?alias=snapshot|mtu=" + OwnDriver.MTU_LENGTH;
+    private static final String SNAPSHOT_CHANNEL = "aeron:ipc?alias=snapshot|mtu=" + Protocol.MTU_LENGTH;
 
     private static final String MARK_DIRECTORY = "marks";
 
@@ -125,7 +125,7 @@ final class AeronContexts {
                         () -> archiveAccess.authenticator(ctx.clusterId(), ctx.rulesHash(), ctx.sessions()))
                 .authorisationServiceSupplier(() -> archiveAccess.onBackup(storage::onBackup))
                 .archiveClientContext(new AeronArchive.Context()
-                        .controlMtuLength(OwnDriver.MTU_LENGTH)
+                        .controlMtuLength(Protocol.MTU_LENGTH)
                         .errorHandler(errors)
                         .credentialsSupplier(new MemberCredentials(ctx.clusterId(), ctx.memberId(), ctx.sessions())))
                 .replicationChannel("aeron:udp?endpoint=" + me.host() + ":0")

@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.log;
+package io.stowage.server.aeron;
 
 import io.aeron.cluster.RecordingLog;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * {@code recording.log}, which has none. The padding of each of its entries gets a CRC, followed by the entry's end
  * offset, because Aeron fills the padding of a new entry with stale bytes.
  */
-final class IndexChecksums {
+public final class IndexChecksums {
     static final int INTACT = -1;
     private static final int ENTRY_BYTES = 64;
     private static final int CRC_OFFSET = 56;
@@ -28,7 +28,7 @@ final class IndexChecksums {
     private IndexChecksums() {}
 
     /** Describes the damage, or returns null. If Aeron is stopped, a single flipped bit is corrected instead. */
-    static @Nullable String damage(final Path file, final boolean isStopped) throws IOException {
+    public static @Nullable String damage(final Path file, final boolean isStopped) throws IOException {
         final boolean isCatalog = file.endsWith(ArchiveCatalog.FILE);
         final ToIntFunction<UnsafeBuffer> check = isCatalog ? ArchiveCatalog::firstDamage : IndexChecksums::firstDamage;
         final UnsafeBuffer bytes = new UnsafeBuffer(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
@@ -61,7 +61,7 @@ final class IndexChecksums {
     }
 
     /** Adds checksums to the entries of {@code recording.log} that have none. Aeron may be running. */
-    static void addMissing(final Path recordingLog) throws IOException {
+    public static void addMissing(final Path recordingLog) throws IOException {
         final UnsafeBuffer bytes = new UnsafeBuffer(Files.readAllBytes(recordingLog));
         try (FileChannel file = FileChannel.open(recordingLog, StandardOpenOption.WRITE)) {
             for (int at = 0; at + ENTRY_BYTES <= bytes.capacity(); at += ENTRY_BYTES) {

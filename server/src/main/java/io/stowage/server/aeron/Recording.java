@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.log;
+package io.stowage.server.aeron;
 
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
@@ -44,7 +44,7 @@ public record Recording(
     private static final int READ_BYTES = 256 << 10;
     private static final int SECTOR_BYTES = 512;
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return stop < 0;
     }
 
@@ -52,7 +52,7 @@ public record Recording(
      * Returns where the unbroken sequence of valid frames from position {@code from} ends: at the first missing or
      * damaged frame, or at the recording's stop position. A frame must start at {@code from}.
      */
-    long validEnd(final long from) throws IOException {
+    public long validEnd(final long from) throws IOException {
         return scan(from, Long.MAX_VALUE, (block, offset) -> {});
     }
 
@@ -60,7 +60,7 @@ public record Recording(
      * Passes the frames from position {@code from} on to {@code frames}, each as a buffer and an offset. Stops at the
      * first invalid frame, at {@code to} or at the recording's end, and returns that position.
      */
-    long scan(final long from, final long to, final ObjIntConsumer<UnsafeBuffer> frames) throws IOException {
+    public long scan(final long from, final long to, final ObjIntConsumer<UnsafeBuffer> frames) throws IOException {
         final long limit = isOpen() ? to : Math.min(to, stop);
         final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
         long position = Math.min(from, limit);
@@ -110,7 +110,7 @@ public record Recording(
      * Returns whether the invalid frame at a position is an unfinished write rather than damage: only zeros follow its
      * start or a sector boundary in it, and no flipped bit explains it. False if the segment file is missing or short.
      */
-    boolean isUnwrittenAt(final long position) throws IOException {
+    public boolean isUnwrittenAt(final long position) throws IOException {
         if (segment(position).toFile().length() < segmentLength) {
             return false;
         }
@@ -124,7 +124,7 @@ public record Recording(
     }
 
     /** Returns the checksum stored in the header of the first retained frame, without verifying it. */
-    int firstChecksum() throws IOException {
+    public int firstChecksum() throws IOException {
         final ByteBuffer header = ByteBuffer.allocate(HEADER);
         read(start, header);
         return FrameDescriptor.frameSessionId(new UnsafeBuffer(header), 0);
@@ -134,7 +134,7 @@ public record Recording(
      * Returns the distance in bytes from a position to the end of the recording's last non-zero byte, or 0 if only
      * zeros follow.
      */
-    long writtenBeyond(final long position) throws IOException {
+    public long writtenBeyond(final long position) throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocateDirect(READ_BYTES);
         final ByteBuffer zeros = ByteBuffer.allocate(READ_BYTES);
         long end = position;
@@ -155,7 +155,7 @@ public record Recording(
     }
 
     /** Keeps the files that a truncation would change, if there is space. They may hold the only copy of entries. */
-    void saveTail(final long position) throws IOException {
+    public void saveTail(final long position) throws IOException {
         for (final long base : writtenBeyond(position) > 0 ? segmentsFrom(position) : new long[0]) {
             final Path saved = Path.of(segment(base) + ".cut-at-" + position);
             if (Files.notExists(saved) && archive.toFile().getUsableSpace() > 2L * segmentLength) {
@@ -165,7 +165,7 @@ public record Recording(
     }
 
     /** Durably erases everything from a position on, so that no old frame can reappear after new ones. */
-    void truncate(final long position) throws IOException {
+    public void truncate(final long position) throws IOException {
         for (final long base : segmentsFrom(position)) {
             if (base > position) {
                 Files.delete(segment(base));
@@ -187,7 +187,7 @@ public record Recording(
     }
 
     /** Returns the file that contains a position. */
-    Path segment(final long position) {
+    public Path segment(final long position) {
         return archive.resolve(id + "-" + segmentBase(position) + ".rec");
     }
 

@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.log;
+package io.stowage.server.aeron;
 
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 import static io.aeron.protocol.DataHeaderFlyweight.RESERVED_VALUE_OFFSET;

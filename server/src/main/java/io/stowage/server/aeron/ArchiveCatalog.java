@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.log;
+package io.stowage.server.aeron;
 
 import io.aeron.archive.ArchiveMarkFile;
 import io.aeron.archive.codecs.CatalogHeaderDecoder;
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Aeron's own recovery checks only the last frame of the last file, and trusts a recording that was stopped. After a power cut,
  * any page that was not flushed may be missing.
  */
-final class ArchiveCatalog {
-    static final String FILE = "archive.catalog";
+public final class ArchiveCatalog {
+    public static final String FILE = "archive.catalog";
     private static final int HEADER = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
 
     private final Path file;
@@ -39,7 +39,7 @@ final class ArchiveCatalog {
     private final Map<Long, Integer> offsets = new HashMap<>();
 
     /** Reads the catalog. One that is missing or has no valid header has no recordings. */
-    ArchiveCatalog(final Path archive) throws IOException {
+    public ArchiveCatalog(final Path archive) throws IOException {
         file = archive.resolve(FILE);
         buffer = new UnsafeBuffer(Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
         int offset = CatalogHeaderDecoder.BLOCK_LENGTH;
@@ -106,18 +106,18 @@ final class ArchiveCatalog {
         return checksum(bytes, offset, length) == stored || (isStopped && checksum(open, 0, length) == stored);
     }
 
-    static int checksum(final UnsafeBuffer bytes, final int offset, final int length) {
+    public static int checksum(final UnsafeBuffer bytes, final int offset, final int length) {
         final CRC32C crc = new CRC32C();
         crc.update(bytes.byteArray(), offset, length);
         return (int) crc.getValue();
     }
 
     @Nullable
-    Recording recording(final long id) {
+    public Recording recording(final long id) {
         return recordings.get(id);
     }
 
-    boolean hasEntries() throws IOException {
+    public boolean hasEntries() throws IOException {
         for (final Recording recording : recordings.values()) {
             if (recording.validEnd(recording.start()) > 0) {
                 return true;
@@ -130,7 +130,7 @@ final class ArchiveCatalog {
      * Truncates each recording that was left open after its last valid frame, and sets its stop position. Deletes a
      * catalog whose header was never flushed.
      */
-    void stopOpenRecordings() throws IOException {
+    public void stopOpenRecordings() throws IOException {
         if (!hasHeader(buffer)) {
             Files.deleteIfExists(file);
         }
@@ -142,7 +142,7 @@ final class ArchiveCatalog {
     }
 
     /** Durably truncates a recording and sets its stop position. This object then no longer lists it. */
-    void stop(final Recording recording, final long position) throws IOException {
+    public void stop(final Recording recording, final long position) throws IOException {
         recordings.remove(recording.id());
         recording.truncate(position);
         if (position == recording.stop()) {
