@@ -217,15 +217,15 @@ tests:
     interval: 1m
     input_series:
       - series: 'stowage_last_backup_timestamp_seconds{instance="a"}'
-        values: "0x120 7200x1700"
+        values: "-93000x30" # The test's clock starts at 0, so this is 25 h 50 min ago.
       - series: 'stowage_last_backup_timestamp_seconds{instance="b"}'
-        values: "0x1820"
+        values: "-900000x30"
     alert_rule_test:
       - alertname: StowageBackupOld
-        eval_time: 27h
+        eval_time: 15m
         exp_alerts: []
       - alertname: StowageBackupOld
-        eval_time: 29h
+        eval_time: 25m
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
