@@ -110,6 +110,15 @@ public final class Secrets {
         return copy;
     }
 
+    /** Returns the servers that have a secret here, but would have none in {@code next}. */
+    List<String> serversMissingIn(final Secrets next) {
+        final String shared = Role.MEMBER.name();
+        return byOwner.keySet().stream()
+                .filter(owner -> owner.startsWith(shared) && !next.isSharedByMembers())
+                .filter(owner -> owner.equals(shared) ? next.ofServers().isEmpty() : !next.byOwner.containsKey(owner))
+                .toList();
+    }
+
     Secrets without(final Role role) {
         final Secrets copy = byOwner(byOwner);
         copy.byOwner.remove(role.name());

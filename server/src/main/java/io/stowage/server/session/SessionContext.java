@@ -5,6 +5,7 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
@@ -147,11 +148,16 @@ public final class SessionContext {
     /**
      * Replaces the secrets of a running host. Sessions whose secret is no longer among them are closed. Thread-safe.
      *
-     * @param value the new secrets, which must not be {@link Secrets#NONE}.
+     * @param value the new secrets, which must not be {@link Secrets#NONE}, or lock out a member.
      */
     public void renewSecrets(final Secrets value) {
         if (value.isEmpty()) {
             throw new ServerException("authentication cannot be turned off while the server is running");
+        }
+        final List<String> missing = secrets.serversMissingIn(value);
+        if (!missing.isEmpty()) {
+            throw new ServerException("the new secrets lack " + String.join(", ", missing)
+                    + ": a server needs the complete file 'secrets', not that of a client");
         }
         secrets = value;
     }
