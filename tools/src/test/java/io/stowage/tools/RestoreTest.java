@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -76,6 +77,33 @@ class RestoreTest {
             assertWarnsUntilAllClientsHaveReported(server);
         }
         assertRoleSecretsAreRestored(restored);
+    }
+
+    @Test
+    void shouldRestoreAJournalBehindASymbolicLink() throws IOException {
+        final Path backup = scratch.resolve("backup");
+        final Path restored = scratch.resolve("restored");
+        try (TestServer server = TestServer.launch(backup)) {
+            server.run("pool", "create", "goldpool", "--connect", "ipc").text();
+        }
+        final Path journal = backup.resolve("journal");
+        Files.createSymbolicLink(journal, Files.move(journal, scratch.resolve("other-disk")));
+
+        Cli.run("cluster", "restore", "--from=" + backup, "--dir=" + restored).text();
+
+        assertThat(Cli.run("export", restored.toString()).text()).contains("goldpool");
+    }
+
+    @Test
+    void shouldRefuseALogBackupWithAnEmptyIndex() throws IOException {
+        final Path backup = scratch.resolve("backup");
+        Files.createDirectories(backup.resolve("archive"));
+        Files.createFile(Files.createDirectory(backup.resolve("cluster")).resolve("recording.log"));
+        Files.writeString(backup.resolve("backup.conf"), "server.cluster-id = \"" + UUID.randomUUID() + "\"\n");
+
+        assertThat(Cli.run("cluster", "restore", "--from=" + backup, "--dir=" + scratch.resolve("restored"))
+                        .errorLine(ExitCode.FAILED))
+                .contains("it has no log");
     }
 
     private void assertRoleSecretsAreRestored(final Path backup) throws IOException {

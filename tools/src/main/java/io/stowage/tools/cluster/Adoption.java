@@ -31,6 +31,7 @@ import io.stowage.tools.settings.MachineSecrets;
 import io.stowage.tools.settings.MemberFiles;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -352,7 +353,8 @@ final class Adoption {
             new LogFiles(merged).allowSalvage();
         }
         final LogState log = LogRecovery.run(merged, null);
-        if (log.condition() == LogState.Condition.UNUSABLE) {
+        // Without a term, the temporary member would begin a new, empty state.
+        if (log.condition() == LogState.Condition.UNUSABLE || log.lastTerm() == LogState.NO_TERM) {
             throw new ToolException(
                     from + " cannot be used, because " + log.cause().replace(merged.toString(), from.toString())
                             + "; use another member's directory, or a backup");
@@ -526,7 +528,7 @@ final class Adoption {
     }
 
     static void copy(final Path tree, final Path target) throws IOException {
-        try (Stream<Path> paths = Files.walk(tree)) {
+        try (Stream<Path> paths = Files.walk(tree, FileVisitOption.FOLLOW_LINKS)) {
             for (final Path path : paths.toList()) {
                 if (Files.isDirectory(path)) {
                     OwnerOnly.createDirectory(target.resolve(tree.relativize(path)));

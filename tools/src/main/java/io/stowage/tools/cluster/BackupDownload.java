@@ -4,6 +4,7 @@ import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ClusterApi;
 import io.stowage.common.text.ToolException;
+import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.cluster.start.FirstState;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
@@ -14,9 +15,11 @@ import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.agrona.IoUtil;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +41,20 @@ final class BackupDownload {
                     directory
                             + " holds a data directory, or a backup that was not made over TLS; choose another directory with --to");
         }
+        Backup.requireNotInUse(directory);
+        try (FileChannel lock = FileChannel.open(
+                OwnerOnly.createDirectory(directory).resolve(LogCopy.LOCK),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE)) {
+            // Waits only for a backup that has begun since the check above.
+            lock.lock();
+            return download(api, directory);
+        } catch (final IOException e) {
+            throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    private static SnapshotFile download(final ClusterApi api, final Path directory) throws IOException {
         final JsonNode made = api.makeBackup();
         final long position = made.path("position").asLong();
         final long bytes = made.path("bytes").asLong();
@@ -67,8 +84,6 @@ final class BackupDownload {
                 api.confirmBackup(position);
             }
             return new SnapshotFile(saved, position, bytes);
-        } catch (final IOException e) {
-            throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
         } finally {
             IoUtil.delete(work.toFile(), true);
         }

@@ -10,8 +10,10 @@ import io.stowage.tools.Cli;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +40,16 @@ class ServerBackupTest {
                     .text();
             Cli.run("cluster", "backup", "--to=" + backup, connect, "--timeout=60", "--dir=" + data)
                     .text();
+
+            try (FileChannel running =
+                    FileChannel.open(backup.resolve("copy.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                assertThat(running.tryLock()).isNotNull();
+                final Path download = Files.createDirectory(backup.resolve("downloading"));
+                assertThat(Cli.run("cluster", "backup", "--to=" + backup, connect, "--timeout=60", "--dir=" + data)
+                                .errorLine(ExitCode.FAILED))
+                        .contains("is in use");
+                assertThat(download).exists();
+            }
         }
 
         final Path used = Files.createDirectory(scratch.resolve("used"));
