@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,6 +59,22 @@ class DamagedStorageTest {
             cluster.start(0);
             assertThat(pools(cluster)).contains("goldpool", "later");
             assertThat(home.resolve("entries-may-be-lost")).doesNotExist();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldStopOnceItsArchiveIsDeleted() {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll()) {
+            createPool(cluster, "goldpool");
+            final Path home = cluster.directoryOf(0);
+
+            IoUtil.delete(home.resolve("archive").toFile(), false);
+
+            assertThatThrownBy(() -> cluster.await(() -> false, "it still acknowledges commands"))
+                    .hasMessage("member 0 failed");
+            assertThat(cluster.member(0).failure()).hasMessageContaining("was deleted");
+            cluster.stop(0);
         }
     }
 

@@ -41,8 +41,8 @@ class ServerBackupTest {
             Cli.run("cluster", "backup", "--to=" + backup, connect, "--timeout=60", "--dir=" + data)
                     .text();
 
-            try (FileChannel running =
-                    FileChannel.open(backup.resolve("copy.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel running = FileChannel.open(
+                    backup.resolve("copy.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 assertThat(running.tryLock()).isNotNull();
                 final Path download = Files.createDirectory(backup.resolve("downloading"));
                 assertThat(Cli.run("cluster", "backup", "--to=" + backup, connect, "--timeout=60", "--dir=" + data)

@@ -1,6 +1,8 @@
 package io.stowage.server.cluster.log;
 
 import io.aeron.Aeron;
+import io.stowage.server.ServerException;
+import io.stowage.server.aeron.ArchiveCatalog;
 import io.stowage.server.aeron.IndexChecksums;
 import io.stowage.server.host.Host;
 import io.stowage.server.journal.JournalException;
@@ -10,8 +12,10 @@ import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.server.snapshot.StorageStatus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -25,13 +29,15 @@ public final class Scrubber implements AutoCloseable {
 
     private final LogFiles files;
     private final Host host;
+    private final Consumer<Throwable> stop;
     private final ArchiveCheck archive;
     private final PeriodicTask task;
     private long nextPassNs = System.nanoTime();
     private long indexBytes;
     private long burstBytes;
 
-    public Scrubber(final LogFiles files, final Host host, final Aeron aeron) {
+    public Scrubber(final LogFiles files, final Host host, final Aeron aeron, final Consumer<Throwable> stop) {
+        this.stop = stop;
         this.files = files;
         this.host = host;
         archive = new ArchiveCheck(files, aeron.countersReader(), this::throttle);
@@ -40,6 +46,13 @@ public final class Scrubber implements AutoCloseable {
     }
 
     private void tick(final StorageStatus status) {
+        final Path catalog = files.archive().resolve(ArchiveCatalog.FILE);
+        // Writes to unlinked files still succeed. Without a journal, memory may hold the only copy of the state.
+        if (Files.notExists(catalog) && JournalRetention.hasJournal(files.directory())) {
+            stop.accept(new ServerException(catalog + " was deleted, so commands are no longer durable;"
+                    + " start the member again, and it fetches the state from the leader"));
+            return;
+        }
         final long startNs = System.nanoTime();
         try {
             if (files.recordingLog().toFile().length() != indexBytes) {

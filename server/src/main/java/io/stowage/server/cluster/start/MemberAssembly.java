@@ -243,7 +243,7 @@ public final class MemberAssembly implements AutoCloseable {
                     MemberAssembly.this::takeSnapshot,
                     errors));
             opened.keep(new Scrubber(
-                    new LogFiles(ctx.directory()), host, archive.context().aeron()));
+                    new LogFiles(ctx.directory()), host, archive.context().aeron(), failure::stop));
             opened.keep(StatusExchange.start(ctx, host, statuses, core::hasLeader, memberProgress::logPosition));
         }
 
