@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -19,14 +20,18 @@ import org.agrona.CloseHelper;
 
 /** A read-only client that takes all connections of the leader, and sends queries as fast as it can. */
 public final class GreedyClient {
-    private static final int THREADS = 16;
+    /** More would only take the processors from the members, which share this machine. */
+    private static final int THREADS = 2;
+
+    private static final String QUERY = "{\"command\":\"config\"}";
+    private static final int PIPELINED = 50;
     private static final int TIMEOUT_MS = 5000;
 
     /** Just above the default of {@code tls.max-connections}. */
     private static final int SILENT_CONNECTIONS = 16_500;
 
-    private static final long CONNECTING_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final int LEAKED_PER_THREAD = 64;
+    private static final long CONNECTING_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_LEAKED = 1024;
 
     private final Queue<Socket> leaked = new ConcurrentLinkedQueue<>();
     private final AtomicLong answered = new AtomicLong();
@@ -34,7 +39,7 @@ public final class GreedyClient {
 
     private GreedyClient() {}
 
-    /** Returns once the silent connections are open. The returned action ends the client. */
+    /** Returns once the client holds its connections. The returned action ends the client. */
     public static Repair start(final Cluster cluster, final int leader, final Timeline timeline) {
         final GreedyClient client = new GreedyClient();
         client.connectSilently(
@@ -43,12 +48,13 @@ public final class GreedyClient {
         for (int i = 0; i < THREADS; i++) {
             threads.execute(() -> client.flood(new HttpsConnection(cluster, "read-only", TIMEOUT_MS, leader)));
         }
+        Timeline.await(Duration.ofSeconds(20), () -> client.answered.get() >= 100);
         return () -> {
             client.isRunning = false;
             threads.close();
             CloseHelper.quietCloseAll(client.leaked);
-            timeline.log("greedy-client: " + client.leaked.size() + " connections, " + client.answered
-                    + " answered queries");
+            timeline.log("greedy-client: " + client.leaked.size() + " connections, "
+                    + Math.min(client.answered.get(), MAX_LEAKED) + " of them served");
         };
     }
 
@@ -68,12 +74,11 @@ public final class GreedyClient {
 
     private void flood(final HttpsConnection connection) {
         try (connection) {
-            for (long request = 0; isRunning; request++) {
-                if (connection.send("{\"command\":\"config\"}").isAcknowledged()) {
-                    answered.incrementAndGet();
-                }
-                if (request < LEAKED_PER_THREAD) {
-                    leaked.add(connection.leak());
+            while (isRunning) {
+                if (!connection.send(QUERY).isAcknowledged()) {
+                    connection.idle(100);
+                } else if (answered.incrementAndGet() <= MAX_LEAKED) {
+                    leaked.add(connection.leak(QUERY, PIPELINED));
                 }
             }
         }

@@ -52,8 +52,7 @@ final class HttpsConnection implements Connection {
     }
 
     Reply post(final String path, final String json) {
-        final Reply reply = exchange("POST " + path + " HTTP/1.1\r\nHost: " + Network.hostName(member)
-                + "\r\nAuthorization: Bearer " + secret + "\r\nContent-Length: " + json.length() + "\r\n\r\n" + json);
+        final Reply reply = exchange(request(path, json));
         if (!reply.isAcknowledged()) {
             close();
             member = (member + 1) % network.members().size();
@@ -61,12 +60,18 @@ final class HttpsConnection implements Connection {
         return reply;
     }
 
-    /** Returns the open socket, which the caller must close, and uses a new one for the next request. */
-    Socket leak() {
+    /** Pipelines requests whose replies nobody reads. Returns their socket, which the caller must close. */
+    Socket leak(final String json, final int requests) {
+        exchange(request("/v1", json).repeat(requests));
         final Socket leaked = tcp;
         tcp = new Socket();
         socket = null;
         return leaked;
+    }
+
+    private String request(final String path, final String json) {
+        return "POST " + path + " HTTP/1.1\r\nHost: " + Network.hostName(member) + "\r\nAuthorization: Bearer " + secret
+                + "\r\nContent-Length: " + json.length() + "\r\n\r\n" + json;
     }
 
     @Override
