@@ -134,7 +134,7 @@ class ClusterEncryptionTest {
                                                     .connectTimeoutNs(TimeUnit.SECONDS.toNanos(2)),
                                             TimeUnit.SECONDS.toNanos(2))
                                     .close())
-                            .getMessage()
+                            .toString()
                             .contains("refuses the response stream ID 108"),
                     "the cause is not named");
         }
