@@ -17,6 +17,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.RawClusterClient;
 import io.stowage.server.cluster.TestCluster;
@@ -102,7 +103,8 @@ class ArchiveAccessTest {
         try (RawClusterClient member = cluster.client(
                         secrets.accepted(Role.MEMBER, self).getFirst())
                 .open(TestCluster.CLUSTER, Role.MEMBER, self)) {
-            final int length = frames.stateHash(1, 1, 4_096, 4_711, 0, FeatureLevel.NEWEST);
+            final int length = frames.stateHash(
+                    1, 1, 4_096, 4_711, 0, FeatureLevel.NEWEST, new ClusterMemberContext().configuredLimits());
             member.send(new UnsafeBuffer(frames.buffer(), 0, length));
 
             final UnsafeBuffer replyFrame = member.await(CommandReplyDecoder.TEMPLATE_ID);
