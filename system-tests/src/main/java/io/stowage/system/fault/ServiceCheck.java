@@ -3,6 +3,7 @@ package io.stowage.system.fault;
 import io.stowage.system.client.Workload;
 import io.stowage.system.machine.Machine;
 import io.stowage.system.machine.Timeline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,11 +11,14 @@ import java.util.stream.IntStream;
 
 /**
  * Checks that writes go on during a round's faults, unless those have affected a majority. It keeps a fault in place
- * until they do, so the result does not depend on the machine's speed. Thread-safe.
+ * until they do, or until a generous deadline. Thread-safe.
  */
 public final class ServiceCheck {
     private static final int WRITES = 10;
     private static final int REPLIES_PER_CLIENT = 3;
+
+    /** Far above a failover, but too short for a stalled leader to exit and restart. */
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     private final int minority;
     private final Workload workload;
@@ -41,7 +45,7 @@ public final class ServiceCheck {
     /** Waits until every client has been served again, and logs the longest pause since the injection. */
     void await(final FaultKind kind, final long injectedNs) {
         final long sinceNs = timeline.nowNs();
-        if (!Timeline.await(Workload.DEADLINE, () -> affected.size() > minority || isServing(sinceNs))) {
+        if (!Timeline.await(DEADLINE, () -> affected.size() > minority || isServing(sinceNs))) {
             timeline.violation(
                     kind + ": a sound majority does not serve " + workload.unserved(sinceNs, REPLIES_PER_CLIENT));
         } else if (affected.size() <= minority) {

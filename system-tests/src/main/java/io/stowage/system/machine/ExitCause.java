@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 public enum ExitCause {
     STALL("stall|pause|slow|timeout|timed out"),
     FULL_DISK("full|space"),
-    READ_ONLY_DISK("read-only"),
+    /** A flush that is under way when the file system aborts fails with EIO. */
+    READ_ONLY_DISK("read-only|disk of .* failed .*Input/output error"),
     SHARED_MEMORY("shared memory|/dev/shm"),
     FOREIGN_DIRECTORY("a majority of the members belongs to .* is the wrong data directory"),
     DAMAGE("damaged|fetches the state"),
