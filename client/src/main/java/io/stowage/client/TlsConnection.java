@@ -44,7 +44,7 @@ final class TlsConnection {
     private final ExpandableArrayBuffer out = new ExpandableArrayBuffer();
     private final UnsafeBuffer inView = new UnsafeBuffer(0, 0);
     private ByteBuffer outView = ByteBuffer.wrap(out.byteArray());
-    private ByteBuffer in;
+    private ByteBuffer in = ByteBuffer.allocate(0);
     private int outLength;
     private int nextStream;
     private boolean hasSentSincePoll;
@@ -131,8 +131,6 @@ final class TlsConnection {
 
     TlsConnection(final TlsSocket socket) {
         this.socket = socket;
-        in = ByteBuffer.allocate(2 * socket.minReadBufferBytes());
-        inView.wrap(in.array());
     }
 
     synchronized Stream addStream() {
@@ -209,6 +207,11 @@ final class TlsConnection {
      * the whole connection.
      */
     private void read(final @Nullable Stream polled) {
+        if (in.remaining() < socket.minReadBufferBytes()) {
+            in = ByteBuffer.allocate(2 * Math.max(in.capacity(), socket.minReadBufferBytes()))
+                    .put(in.flip());
+            inView.wrap(in.array());
+        }
         final int before = in.position();
         IOException ended = null;
         try {
@@ -248,10 +251,6 @@ final class TlsConnection {
         if (start > 0) {
             in.flip().position(start);
             in.compact();
-        }
-        if (in.remaining() < socket.minReadBufferBytes()) {
-            in = ByteBuffer.allocate(2 * in.capacity()).put(in.flip());
-            inView.wrap(in.array());
         }
     }
 

@@ -25,6 +25,7 @@ public final class TlsConnector {
     private final TlsFiles files;
     private final Map<InetSocketAddress, TlsConnection> shared = new HashMap<>();
     private volatile SSLContext context;
+    private final Object readerLock = new Object();
     private @Nullable Thread reader;
     private long readNs;
     private @Nullable InetSocketAddress lastServing;
@@ -55,7 +56,7 @@ public final class TlsConnector {
         if (joined != null) {
             return joined;
         }
-        final TlsConnection connection = new TlsConnection(new TlsSocket(address, engine(name)));
+        final TlsConnection connection = new TlsConnection(new TlsSocket(address, () -> engine(name, isShared)));
         if (isShared) {
             shared.put(name, connection);
         }
@@ -91,16 +92,20 @@ public final class TlsConnector {
         }
     }
 
-    private SSLEngine engine(final InetSocketAddress name) {
-        if (System.nanoTime() - readNs > FRESH_NS && (reader == null || !reader.isAlive())) {
-            readNs = System.nanoTime();
-            readAgain();
+    private SSLEngine engine(final InetSocketAddress name, final boolean isChunk) {
+        // The caller holds its connection's lock, which open() takes after this connector's.
+        synchronized (readerLock) {
+            if (System.nanoTime() - readNs > FRESH_NS && (reader == null || !reader.isAlive())) {
+                readNs = System.nanoTime();
+                readAgain();
+            }
         }
         final SSLEngine engine = context.createSSLEngine(name.getHostString(), name.getPort());
         engine.setUseClientMode(true);
         final SSLParameters parameters = engine.getSSLParameters();
         parameters.setProtocols(new String[] {TlsFiles.VERSION});
-        parameters.setApplicationProtocols(new String[] {Framing.PROTOCOL});
+        parameters.setApplicationProtocols(
+                isChunk ? new String[] {Framing.PROTOCOL, Framing.CHUNK_HINT} : new String[] {Framing.PROTOCOL});
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         engine.setSSLParameters(parameters);
         return engine;

@@ -10,6 +10,7 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -25,32 +26,40 @@ final class TlsSocket implements AutoCloseable {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final SocketChannel channel;
-    private final SSLEngine engine;
+    private final Supplier<SSLEngine> engines;
+    private @Nullable SSLEngine engine;
 
     /** Encrypted bytes received and not yet decrypted. Kept in write mode. */
-    private final ByteBuffer inbound;
+    private ByteBuffer inbound = NOTHING;
 
     /** Encrypted bytes waiting to be sent. Kept in read mode. */
-    private final ByteBuffer outbound;
+    private ByteBuffer outbound = NOTHING;
 
     private boolean isSecure;
     private @Nullable Selector selector;
 
-    TlsSocket(final InetSocketAddress address, final SSLEngine engine) throws IOException {
-        this.engine = engine;
-        final int recordLength = engine.getSession().getPacketBufferSize();
-        inbound = ByteBuffer.allocate(2 * recordLength);
-        outbound = ByteBuffer.allocate(recordLength).flip();
+    /** Starts to connect. Keys and buffers are created only once that succeeds, so retries during an outage are cheap. */
+    TlsSocket(final InetSocketAddress address, final Supplier<SSLEngine> engines) throws IOException {
+        this.engines = engines;
         channel = SocketChannel.open();
         try {
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.connect(address);
-            engine.beginHandshake();
         } catch (final IOException | RuntimeException e) {
             channel.close();
             throw e;
         }
+    }
+
+    private SSLEngine engine() throws SSLException {
+        if (engine == null) {
+            engine = engines.get();
+            inbound = ByteBuffer.allocate(2 * engine.getSession().getPacketBufferSize());
+            outbound = ByteBuffer.allocate(inbound.capacity() / 2).flip();
+            engine.beginHandshake();
+        }
+        return engine;
     }
 
     boolean isConnected() {
@@ -64,7 +73,7 @@ final class TlsSocket implements AutoCloseable {
 
     /** Returns the number of free bytes that {@link #read} needs in its buffer to make progress. */
     int minReadBufferBytes() {
-        return engine.getSession().getApplicationBufferSize();
+        return engine == null ? 0 : engine.getSession().getApplicationBufferSize();
     }
 
     /** Advances the handshake, and appends as much decrypted data to the buffer as is available and fits. */
@@ -108,9 +117,9 @@ final class TlsSocket implements AutoCloseable {
     /** Runs the pending TLS handshake steps. Returns false if they are blocked by a full socket buffer. */
     private boolean advanceHandshake() throws IOException {
         while (true) {
-            final HandshakeStatus status = engine.getHandshakeStatus();
+            final HandshakeStatus status = engine().getHandshakeStatus();
             if (status == HandshakeStatus.NEED_TASK) {
-                engine.getDelegatedTask().run();
+                engine().getDelegatedTask().run();
             } else if (status != HandshakeStatus.NEED_WRAP) {
                 isSecure |= status == HandshakeStatus.NOT_HANDSHAKING;
                 flush();
@@ -125,7 +134,7 @@ final class TlsSocket implements AutoCloseable {
 
     private SSLEngineResult.Status unwrap(final ByteBuffer plain) throws SSLException {
         try {
-            return engine.unwrap(inbound.flip(), plain).getStatus();
+            return engine().unwrap(inbound.flip(), plain).getStatus();
         } finally {
             inbound.compact();
         }
@@ -133,7 +142,7 @@ final class TlsSocket implements AutoCloseable {
 
     private SSLEngineResult wrap(final ByteBuffer plain) throws IOException {
         try {
-            final SSLEngineResult result = engine.wrap(plain, outbound.clear());
+            final SSLEngineResult result = engine().wrap(plain, outbound.clear());
             if (result.getStatus() == SSLEngineResult.Status.CLOSED && result.bytesProduced() == 0) {
                 throw new EOFException();
             }
@@ -179,9 +188,9 @@ final class TlsSocket implements AutoCloseable {
     public void close() {
         try {
             if (isSecure) {
-                engine.closeOutbound();
+                engine().closeOutbound();
             }
-            if (channel.isConnected() && flush()) {
+            if (engine != null && channel.isConnected() && flush()) {
                 wrap(NOTHING);
                 flush();
             }

@@ -23,6 +23,9 @@ public final class Framing {
     /** The ALPN name with which a client selects this protocol in the TLS handshake. */
     public static final String PROTOCOL = "stowage/1";
 
+    /** A second ALPN name, which is never selected. Chunks offer it, so that other clients' handshakes can go first. */
+    public static final String CHUNK_HINT = "stowage-chunk";
+
     /** The length of the framing header in bytes, without any stream header. */
     public static final int HEADER_LENGTH = 6;
 

@@ -75,6 +75,11 @@ public final class DoorHost implements AutoCloseable {
             return false;
         }
 
+        /** Returns whether this member waits for its first leader, and a majority is not overdue. */
+        default boolean isStarting() {
+            return false;
+        }
+
         /**
          * Returns the {@code host:port} of another member's TLS listener, or an empty string for this or an unknown
          * member. The port is derived from {@code ownPort}, this member's TLS port.
@@ -191,6 +196,10 @@ public final class DoorHost implements AutoCloseable {
     /** Returns whether this member is known to reach too few others to elect a leader. */
     public boolean lacksMajority() {
         return leadership.lacksMajority();
+    }
+
+    public boolean isStarting() {
+        return leadership.isStarting();
     }
 
     /**

@@ -54,6 +54,9 @@ public final class TlsListener implements AutoCloseable {
     /** A handshake is scheduled this much later for each one that its address has queued, so that others overtake. */
     private static final long HANDSHAKE_TURN_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** Other clients' handshakes overtake a chunk's for this long, because no allocation waits for a chunk. */
+    private static final long CHUNK_TURN_NS = TimeUnit.SECONDS.toNanos(10);
+
     /**
      * How long to keep polling after the last work, to catch the next request of a client that sends them in sequence.
      */
@@ -78,6 +81,7 @@ public final class TlsListener implements AutoCloseable {
     private final Connections connections;
     private final FrameServer frames;
     private final SessionProbe probe;
+    private final DeferredHandshakes deferred;
     private final AtomicLong turns = new AtomicLong();
     private final @Nullable HttpsSide https;
     private final Thread thread = new Thread(this::run, "stowage-tls");
@@ -110,6 +114,7 @@ public final class TlsListener implements AutoCloseable {
         final long usable = files - Math.min(files / 2, RESERVED_FILES);
         this.connections = new Connections((int) Math.min(usable, ctx.config().smallNumber(Key.TLS_MAX_CONNECTIONS)));
         this.probe = new SessionProbe(host);
+        this.deferred = new DeferredHandshakes(host);
         this.frames = new FrameServer(host);
         this.https = httpsFactory == null ? null : httpsFactory.apply(host);
         thread.setDaemon(true);
@@ -225,13 +230,17 @@ public final class TlsListener implements AutoCloseable {
         channel.parent().config().setAutoRead(connections.makeSpace(caller.acceptedNs()));
 
         final long dueNs = caller.acceptedNs() + queued * HANDSHAKE_TURN_NS;
-        final HalfClose halfClose =
-                new HalfClose(caller, connections, task -> handshakeExecutor.execute(new HandshakeTask(task, dueNs)));
+        final DeferredHandshakes.HelloHandler hello = deferred.new HelloHandler();
+        final HalfClose halfClose = new HalfClose(
+                caller,
+                connections,
+                task -> handshakeExecutor.execute(
+                        new HandshakeTask(task, hello.isChunk ? dueNs + CHUNK_TURN_NS : dueNs)));
         final SslHandler tls = new SslHandler(certificates.newEngine(), halfClose);
         // Connections enforces the handshake timeout. On close, wait only briefly for a client that does not read.
         tls.setHandshakeTimeoutMillis(0);
         tls.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_TIMEOUT_MS);
-        channel.pipeline().addLast(halfClose, tls, new ProtocolSelector(caller, tls.engine()));
+        channel.pipeline().addLast(halfClose, hello, tls, new ProtocolSelector(caller, tls.engine()));
     }
 
     private record HandshakeTask(Runnable task, long dueNs) implements Runnable {
@@ -370,6 +379,7 @@ public final class TlsListener implements AutoCloseable {
         if (serverChannel != null && !hasAcceptFailed) {
             serverChannel.config().setAutoRead(connections.makeSpace(nowNs));
         }
+        deferred.poll(nowNs);
         frames.tick();
         turns.incrementAndGet();
         connectionCount = connections.size();

@@ -2,12 +2,15 @@ package io.stowage.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.AsyncConnect;
 import io.stowage.client.ChunkClient;
 import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.faults.Authority;
 import io.stowage.server.StandaloneServer;
@@ -28,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +97,47 @@ class TlsFailoverTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldDeferOnlyChunksWhileStarting(final boolean isElected, @TempDir final Path directory) throws IOException {
+        final Authority authority = new Authority(directory);
+        try (Member member = new Member(1, authority.server())) {
+            // given
+            member.isStarting = true;
+            final TlsConnector node = new TlsConnector(new TlsFiles(authority.ca(), null, null));
+            final Supplier<SessionContext> sessions = () -> new SessionContext()
+                    .channel("tls:localhost:" + member.listener.port())
+                    .tls(node)
+                    .incarnation(1)
+                    .nanoClock(() -> nowNs)
+                    .errorHandler(error -> errors.add(error.toString()));
+            chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                    .session(sessions.get())
+                    .registration(ChunkRegistration.of("n1", "10.0.0.1", 10_201))));
+            await(() -> member.listener.connectionCount() == 1);
+
+            // when operators connect later, then only they get a reply
+            for (int i = 1; i <= 3; i++) {
+                assertThat(member.refusals).hasValue(i - 1);
+                try (AsyncConnect operator =
+                        StowageClient.asyncConnect(sessions.get().role(Role.OPERATOR))) {
+                    final int replies = i;
+                    await(() -> operator.poll() == null && member.refusals.get() >= replies);
+                }
+            }
+
+            // when
+            member.isLeading = isElected;
+            member.isStarting = false;
+
+            // then the chunk's first attempt continues
+            await(() -> isElected ? areAllConnected() : member.refusals.get() == 4);
+            assertThat(errors).isEmpty();
+        } finally {
+            CloseHelper.closeAll(chunks);
+        }
+    }
+
     private boolean areAllConnected() {
         return chunks.stream().noneMatch(chunk -> chunk.state() == ChunkState.DISCONNECTED);
     }
@@ -121,6 +166,7 @@ class TlsFailoverTest {
         final TlsListener listener;
         final int id;
         volatile boolean isLeading;
+        volatile boolean isStarting;
 
         Member(final int id, final Authority.Issued certificate) {
             this.id = id;
@@ -142,6 +188,11 @@ class TlsFailoverTest {
                             this,
                             new DoorHost.ChunkWay(new DatagramLink(), this),
                             LangUtil::rethrowUnchecked));
+        }
+
+        @Override
+        public boolean isStarting() {
+            return isStarting;
         }
 
         @Override

@@ -41,6 +41,11 @@ record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorH
         return peers.lacksMajority();
     }
 
+    @Override
+    public boolean isStarting() {
+        return member.isStarting();
+    }
+
     /**
      * Returns the TLS {@code host:port} of the member with ID {@code other}, or an empty string for this or an unknown
      * member. Members do not exchange their TLS ports, so all are assumed to be as far from their base port as this
