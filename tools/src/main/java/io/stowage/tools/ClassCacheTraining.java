@@ -10,9 +10,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.Writer;
+import java.lang.management.ManagementFactory;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.JarURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,30 +78,47 @@ final class ClassCacheTraining {
         final Path directory = files.resolve("member-0");
         final String operator = files.resolve("clients/operator").toString();
         try {
-            Stowage.run(
-                    nullTerminal(),
-                    "init",
-                    "--dir",
-                    files.toString(),
-                    "--tls",
-                    "--members",
-                    "0=127.0.0.1:" + unusedPort());
+            initInOtherProcess(files);
             final Settings settings = Settings.load(
                     directory.resolve(Settings.FILE),
                     Map.of(
-                            "media.aeron-directory", files.resolve("aeron").toString(),
-                            "session.max-sessions", "16",
-                            "cluster.log-term-bytes", "8MiB",
-                            "cluster.log-segment-bytes", "8MiB"));
+                            "media.aeron-directory",
+                            files.resolve("aeron").toString(),
+                            "admin.endpoint",
+                            "127.0.0.1:0",
+                            "session.max-sessions",
+                            "16",
+                            "cluster.log-term-bytes",
+                            "8MiB",
+                            "cluster.log-segment-bytes",
+                            "8MiB"));
             for (int start = 0; start < 2; start++) {
-                try (ClusterMember _ = ClusterMember.launch(ServerSettings.memberContext(settings, directory, null))) {
+                try (ClusterMember member =
+                        ClusterMember.launch(ServerSettings.memberContext(settings, directory, null))) {
                     Stowage.run(
                             nullTerminal(), "pool", "create", "pool-" + start, "--dir", operator, "--timeout", "60");
+                    URI.create(member.adminUrl() + "/readyz")
+                            .toURL()
+                            .openConnection(Proxy.NO_PROXY)
+                            .getHeaderFields();
                 }
             }
         } catch (final IOException | RuntimeException portOrDiskUnavailable) {
             return; // Members then load their remaining classes from the jars.
         }
+    }
+
+    /** With the certificate authority in the cache, each start would verify the signatures of Bouncy Castle's jars. */
+    private static void initInOtherProcess(final Path files) throws IOException {
+        final String java =
+                Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        final List<String> command = new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path")));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.startsWith("--"))
+                .forEach(command::add);
+        command.addAll(List.of(Stowage.class.getName(), "init", "--dir", files.toString(), "--tls"));
+        command.addAll(List.of("--members", "0=127.0.0.1:" + unusedPort()));
+        new ProcessBuilder(command).inheritIO().start().onExit().join();
     }
 
     private static int unusedPort() throws IOException {

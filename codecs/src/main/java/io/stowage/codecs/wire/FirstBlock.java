@@ -1,17 +1,13 @@
 package io.stowage.codecs.wire;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-
 /**
- * Computes the block length that an SBE message or group entry had when it was introduced. Fields are only ever
+ * Returns the block length that an SBE message or group entry had when it was introduced. Fields are only ever
  * appended, and clients, journals and other members may be older than the reader, so a reader must not require more
  * than this length.
  *
- * <p>Uses reflection; call it once, not for each frame. Thread-safe.
+ * <p>Call it once, not for each frame. Thread-safe.
  */
 public final class FirstBlock {
-    private static final String SINCE = "SinceVersion";
 
     private FirstBlock() {}
 
@@ -33,43 +29,6 @@ public final class FirstBlock {
      * @return the length in bytes.
      */
     public static int length(final Class<?> decoder, final int version) {
-        int first = Integer.MAX_VALUE;
-        int end = 0;
-        for (final Method method : decoder.getMethods()) {
-            final String name = method.getName();
-            if (!name.endsWith(SINCE) || method.getParameterCount() != 0 || method.getDeclaringClass() != decoder) {
-                continue;
-            }
-            final String field = name.substring(0, name.length() - SINCE.length());
-            final int since = invokeInt(decoder, name);
-            if (since < first) {
-                end = first <= version ? end : 0;
-                first = since;
-            }
-            if (since <= Math.max(first, version) && isInBlock(decoder, field)) {
-                end = Math.max(
-                        end,
-                        invokeInt(decoder, field + "EncodingOffset") + invokeInt(decoder, field + "EncodingLength"));
-            }
-        }
-        return end;
-    }
-
-    /** Returns whether a field is part of the fixed-length block. Groups and variable-length data are not. */
-    private static boolean isInBlock(final Class<?> decoder, final String field) {
-        for (final Method method : decoder.getMethods()) {
-            if (method.getName().equals(field + "EncodingOffset")) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static int invokeInt(final Class<?> decoder, final String method) {
-        try {
-            return (int) decoder.getMethod(method).invoke(null);
-        } catch (final NoSuchMethodException | IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException(decoder + " was not generated from the schema", e);
-        }
+        return Messages.blockLength(decoder, version);
     }
 }

@@ -4,41 +4,46 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Lists the schema's messages and finds their generated decoder classes. It reads the schema and uses reflection, so
+ * Lists the schema's messages and finds their generated decoder classes. It looks up classes by name, so
  * call it once, not for each frame. Thread-safe.
  */
 public final class Messages {
-    private static final String SCHEMA = "/io/stowage/codecs/stowage-schema.xml";
-    private static final Pattern MESSAGE = Pattern.compile("<sbe:message name=\"(\\w+)\" id=\"(\\d+)\"");
+    private static final String PACKAGE = MessageHeaderDecoder.class.getPackageName() + ".";
     private static final String DECODER = "Decoder";
+
+    /**
+     * By decoder class in wire order: the template id, or 0 for a group, and the block length in each schema version.
+     * The table is generated, because deriving it from the codecs slows every start.
+     */
+    private static final Map<String, int[]> LAYOUTS = readLayouts();
 
     private Messages() {}
 
     /** Returns the names of all messages, by template id. */
     public static Map<Integer, String> names() {
         final Map<Integer, String> names = new TreeMap<>();
-        final Matcher messages = MESSAGE.matcher(schema());
-        while (messages.find()) {
-            names.put(Integer.valueOf(messages.group(2)), messages.group(1));
-        }
+        LAYOUTS.forEach((type, layout) -> {
+            if (layout[0] != 0) {
+                names.put(layout[0], type.substring(0, type.length() - DECODER.length()));
+            }
+        });
         return names;
     }
 
     /** Returns the generated decoder class for a message name. */
     public static Class<?> decoder(final String name) {
         try {
-            return Class.forName(MessageHeaderDecoder.class.getPackageName() + "." + name + DECODER);
+            return Class.forName(PACKAGE + name + DECODER);
         } catch (final ClassNotFoundException e) {
             throw new IllegalStateException("no codecs were generated for " + name, e);
         }
@@ -51,35 +56,37 @@ public final class Messages {
      * @return their decoder classes, in wire order.
      */
     public static List<Class<?>> groups(final Class<?> decoder) {
-        return Arrays.stream(decoder.getDeclaredClasses())
-                .filter(nested -> nested.getSimpleName().endsWith(DECODER))
-                .<Class<?>>map(nested -> nested)
-                .sorted(Comparator.comparingLong(group -> fieldId(decoder, group)))
-                .toList();
-    }
-
-    /**
-     * Returns a group's field id. The ids increase in wire order, because the schema may not add a group to an existing
-     * message.
-     */
-    private static long fieldId(final Class<?> decoder, final Class<?> group) {
-        final String name = group.getSimpleName();
-        try {
-            return (long) decoder.getMethod(Character.toLowerCase(name.charAt(0)) + name.substring(1) + "Id")
-                    .invoke(null);
-        } catch (final NoSuchMethodException | IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException(decoder + " was not generated from the schema", e);
-        }
-    }
-
-    private static String schema() {
-        try (InputStream in = Messages.class.getResourceAsStream(SCHEMA)) {
-            if (in == null) {
-                throw new IllegalStateException("the schema is not in this program");
+        final String prefix = decoder.getName().substring(PACKAGE.length()) + '$';
+        final List<Class<?>> groups = new ArrayList<>();
+        for (final String type : LAYOUTS.keySet()) {
+            if (type.startsWith(prefix) && type.indexOf('$', prefix.length()) < 0) {
+                groups.add(decoder(type.substring(0, type.length() - DECODER.length())));
             }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        return groups;
+    }
+
+    static int blockLength(final Class<?> decoder, final int version) {
+        final int[] layout = LAYOUTS.get(decoder.getName().replace(PACKAGE, ""));
+        if (layout == null) {
+            throw new IllegalStateException(decoder + " is no message or group of the schema");
+        }
+        return layout[Math.clamp(version + 1L, 1, layout.length - 1)];
+    }
+
+    private static Map<String, int[]> readLayouts() {
+        try (InputStream in =
+                Objects.requireNonNull(Messages.class.getResourceAsStream("layouts.txt"), "layouts.txt")) {
+            final Map<String, int[]> layouts = new LinkedHashMap<>();
+            new String(in.readAllBytes(), StandardCharsets.US_ASCII).lines().forEach(line -> {
+                final String[] words = line.split(" ", -1);
+                final int[] layout = new int[words.length - 1];
+                Arrays.setAll(layout, i -> Integer.parseInt(words[i + 1]));
+                layouts.put(words[0], layout);
+            });
+            return layouts;
         } catch (final IOException e) {
-            throw new UncheckedIOException("the schema in this program cannot be read", e);
+            throw new UncheckedIOException("the message layouts in this program cannot be read", e);
         }
     }
 }
