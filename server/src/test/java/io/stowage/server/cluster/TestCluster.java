@@ -13,6 +13,7 @@ import io.stowage.server.UpgradePolicy;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.snapshot.SnapshotSettings;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -131,10 +132,15 @@ public final class TestCluster implements AutoCloseable {
         return member;
     }
 
+    /** Starts all members, and waits until each has joined: one that starts late cannot vote before it has fetched the state. */
     public TestCluster startAll() {
         for (int id = 0; id < members.length; id++) {
             start(id);
         }
+        await(
+                () -> IntStream.range(0, members.length)
+                        .allMatch(id -> member(id).notReadyReason().isEmpty()),
+                "not all members joined");
         return this;
     }
 
@@ -185,7 +191,10 @@ public final class TestCluster implements AutoCloseable {
                 }
             }
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError(failureMessage);
+                throw new AssertionError(failureMessage + "; the members wait for "
+                        + Arrays.stream(members)
+                                .map(member -> member == null ? "(stopped)" : member.notReadyReason())
+                                .toList());
             }
             idle.idle();
         }
