@@ -1,52 +1,55 @@
 package io.stowage.server.aeron;
 
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
-import io.stowage.server.cluster.ElectionContext;
-import java.util.function.LongConsumer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
- * Doubles the candidate timeout after each ballot that ends without a leader, and resets it when the election ends.
+ * Adapts the candidate timeout: it is at least four measured flushes, and doubles after each ballot that ends without a
+ * leader, until one has lasted.
  *
- * <p>Aeron's candidate waits the whole timeout for a dead member's vote, so a short one speeds up failover. But a ballot takes a round
- * trip and two forced writes: with a fixed timeout below that, no leader would ever be elected. Runs on the consensus module's thread.
+ * <p>A ballot takes a round trip and two forced writes: with a fixed timeout below that, no leader would ever be elected.
+ * Aeron's candidate waits the whole timeout for a dead member's vote, so one that has a majority gets the configured value.
+ * Runs on the consensus module's thread.
  */
 public final class BallotBackoff {
+    public static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int FLUSHES_PER_BALLOT = 4;
+    private static final long STABLE_MS = 10_000;
+
     private final long firstNs;
-    private final long longestNs;
+    private final LongSupplier longestNs;
+    private final LongSupplier flushNs;
     private long timeoutNs;
+    private long lastSinceMs;
     private ElectionState last = ElectionState.INIT;
 
-    private BallotBackoff(final long firstNs, final long longestNs) {
+    public BallotBackoff(final long firstNs, final LongSupplier longestNs, final LongSupplier flushNs) {
         this.firstNs = firstNs;
         this.longestNs = longestNs;
+        this.flushNs = flushNs;
         timeoutNs = firstNs;
     }
 
-    /**
-     * Returns a callback for each duty cycle of a consensus module. It updates the timeout in the module's context,
-     * from which the election reads it each time.
-     */
-    public static LongConsumer of(final ConsensusModule.Context module, final ElectionContext elections) {
-        final BallotBackoff backoff =
-                new BallotBackoff(elections.candidateTimeoutNs(), elections.longestCandidateTimeoutNs());
-        return time -> module.electionTimeoutNs(backoff.timeoutNs(ElectionState.get(module.electionStateCounter())));
-    }
-
-    /**
-     * Returns the candidate timeout for the election state {@code step}. The timeout doubles, up to a limit, after a
-     * failed ballot, and is reset when the election ends. A member that has voted for another gets twice the value.
-     */
-    private long timeoutNs(final ElectionState step) {
-        if (step == ElectionState.CLOSED) {
-            timeoutNs = firstNs;
-        } else if (hasBallotFailed(step)) {
-            timeoutNs = Math.min(2 * timeoutNs, longestNs);
+    /** Returns the timeout for the module's context, from which the election reads it. Call after each duty cycle. */
+    public long timeoutNs(final ElectionState step, final boolean hasMajority, final long nowMs) {
+        if (step != last) {
+            if (last == ElectionState.CLOSED && nowMs - lastSinceMs >= STABLE_MS) {
+                timeoutNs = firstNs;
+            }
+            final long wantedNs = Math.max(
+                    hasBallotFailed(step) ? 2 * timeoutNs : timeoutNs, FLUSHES_PER_BALLOT * flushNs.getAsLong());
+            timeoutNs = Math.max(firstNs, Math.min(wantedNs, longestNs.getAsLong()));
+            last = step;
+            lastSinceMs = nowMs;
         }
-        last = step;
-        // A candidate announces its term only after its own timeout. Voters that gave up then could nominate each
-        // other.
-        return step == ElectionState.FOLLOWER_BALLOT ? 2 * timeoutNs : timeoutNs;
+        return switch (step) {
+            case CANDIDATE_BALLOT -> hasMajority ? firstNs : timeoutNs;
+            // Voters that gave up before the candidate could nominate each other.
+            case FOLLOWER_BALLOT -> 2 * timeoutNs;
+            default -> timeoutNs;
+        };
     }
 
     /**

@@ -12,9 +12,13 @@ public final class GuardedModule {
     private GuardedModule() {}
 
     public static ConsensusModule launch(
-            final ConsensusModule.Context context, final TermGuard terms, final MemberEncryption encryption) {
+            final ConsensusModule.Context context,
+            final TermGuard terms,
+            final MemberEncryption encryption,
+            final LeaderPacing pacing) {
         return launch(context, module -> {
             terms.onLaunch(ReportedPositions.of(module));
+            pacing.install(module);
             if (encryption.isEnabled()) {
                 MessageGuard.install(module, encryption);
             }

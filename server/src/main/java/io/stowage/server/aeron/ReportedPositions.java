@@ -29,4 +29,8 @@ final class ReportedPositions {
             }
         }
     }
+
+    boolean haveElected(final long candidateTerm) {
+        return ClusterMember.isQuorumLeader(members, candidateTerm);
+    }
 }

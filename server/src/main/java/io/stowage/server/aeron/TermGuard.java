@@ -38,6 +38,7 @@ public final class TermGuard {
     private static final long NONE = Aeron.NULL_VALUE;
 
     private final long settleNs;
+    private final long longBallotNs;
     private final AtomicLong oldestTermToFollow = new AtomicLong(NONE);
     private volatile ReportedPositions positions = new ReportedPositions();
 
@@ -58,8 +59,10 @@ public final class TermGuard {
      *
      * @param settleNs how long to wait before resolving a conflict between a leader and a member that voted in a later
      *     term. It must let the ballot end, and peer replies from before it expire.
+     * @param longBallotNs how much longer a voter waits, because a candidate could still count its vote.
      */
-    public TermGuard(final long settleNs) {
+    public TermGuard(final long settleNs, final long longBallotNs) {
+        this.longBallotNs = longBallotNs;
         this.settleNs = settleNs;
     }
 
@@ -111,6 +114,11 @@ public final class TermGuard {
         isElected = isClosed;
     }
 
+    /** Returns whether this member, if it is a candidate, has a majority and no vote against it. Call after {@link #observe}. */
+    public boolean hasMajority() {
+        return !isElected && positions.haveElected(votedTerm);
+    }
+
     /**
      * Resolves term conflicts that have outlasted the settling time. Allows this member to follow a majority-confirmed
      * leader despite its own vote in a later term. If this member leads without a majority while another has voted in a
@@ -124,7 +132,7 @@ public final class TermGuard {
         if (oldest != reviewedTerm) {
             reviewedTerm = oldest;
             reviewedSinceNs = nowNs;
-        } else if (nowNs - reviewedSinceNs > settleNs) {
+        } else if (nowNs - reviewedSinceNs > settleNs + longBallotNs) {
             confirmedTerm.ifPresent(term -> oldestTermToFollow.compareAndSet(oldest, Math.min(oldest, term)));
         }
         final long led = ledTerm;

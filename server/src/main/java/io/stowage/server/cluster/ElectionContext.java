@@ -65,8 +65,8 @@ public final class ElectionContext {
     }
 
     /**
-     * Returns the limit up to which failed elections extend the candidate timeout: one second, or the initial timeout
-     * if that is longer.
+     * Returns the candidate timeout that members of any release allow for: one second, or the initial timeout if that is
+     * longer. On slow machines, the backoff can exceed it.
      */
     public long longestCandidateTimeoutNs() {
         return Math.max(candidateTimeoutNs(), LONGEST_BALLOT_NS);

@@ -277,8 +277,8 @@ public enum Key {
     CLUSTER_CANDIDATE_TIMEOUT(
             "cluster.candidate-timeout",
             millis(100),
-            "How long a candidate waits for the votes of unresponsive members. It doubles after each failed ballot, up"
-                    + " to 1s. If not set: a tenth of the election timeout, from 100ms to 1s."),
+            "How long a candidate waits for the votes of unresponsive members. Without a majority it waits longer on a slow disk"
+                    + " and after each failed ballot, up to 10s. If not set: a tenth of the election timeout, from 100ms to 1s."),
     CLUSTER_STARTUP_CANVASS_TIMEOUT(
             "cluster.startup-canvass-timeout",
             millis(60_000),

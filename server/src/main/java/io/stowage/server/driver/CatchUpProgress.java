@@ -8,6 +8,8 @@ package io.stowage.server.driver;
  * sockets until the catch-up times out.
  */
 final class CatchUpProgress {
+    static final int MAX_GAP_BYTES = 128 << 10;
+
     private boolean hasStarted;
     private int termId;
     private int termOffset;
@@ -27,5 +29,13 @@ final class CatchUpProgress {
             return 0;
         }
         return gapTermId == termId ? Math.clamp((long) termOffset - gapOffset, 0, gapLength) : gapLength;
+    }
+
+    /**
+     * Returns whether live data should be left to the replay, because Aeron would scan the whole gap before it in each
+     * duty cycle.
+     */
+    boolean isFarAhead(final int liveTermId, final int liveOffset) {
+        return hasStarted && (liveTermId == termId ? liveOffset - termOffset > MAX_GAP_BYTES : liveTermId - termId > 0);
     }
 }

@@ -12,11 +12,13 @@ import io.aeron.driver.ReceiveChannelEndpointSupplier;
 import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.media.UdpChannelTransport;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.encryption.MemberEncryption;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -96,7 +98,10 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final InetSocketAddress source,
             final int transportIndex) {
         onDatagram(buffer, length, source, transportIndex);
-        drainSocket(transportIndex);
+        // The log has one sender, who fills its datagrams if more are to come.
+        if (!hasDestinationControl() || length > Protocol.MTU_LENGTH / 2) {
+            drainSocket(transportIndex);
+        }
         return length;
     }
 
@@ -189,6 +194,11 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             final InetSocketAddress source,
             final int transportIndex) {
         if (header.streamId() == LOG_STREAM) {
+            if (transportIndex == LIVE_TRANSPORT
+                    && hasDestination(REPLAY_TRANSPORT)
+                    && catchUp.isFarAhead(header.termId(), header.termOffset())) {
+                return length;
+            }
             if (header.termOffset() != expectedLogOffset) {
                 activity.onRetryDue();
             }
@@ -221,18 +231,15 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
     }
 
     private void drainSocket(final int transportIndex) {
-        if (hasDestinationControl()) {
-            // A multi-destination endpoint has several sockets, each with few senders.
-            return;
-        }
+        final UdpChannelTransport socket = hasDestinationControl() ? destination(transportIndex) : this;
         for (int i = 1; i < MAX_DATAGRAMS; i++) {
-            final InetSocketAddress source = receive(received.bytes);
+            final InetSocketAddress source = socket.receive(received.bytes);
             if (source == null) {
                 return;
             }
             final int length = received.bytes.position();
-            if (isValidFrame(received.buffer, length)) {
-                receiveHook(received.buffer, length, source);
+            if (socket.isValidFrame(received.buffer, length)) {
+                socket.receiveHook(received.buffer, length, source);
                 onDatagram(received.buffer, length, source, transportIndex);
             }
         }

@@ -133,6 +133,8 @@ public final class DriverScheduler implements DriverIdleStrategy {
             lock.lock();
             isLendable = true;
         }
+        final boolean wasSending = hasSent;
+        sendBurst(running);
         wakeReaders(running);
         if (hasConsensusData) {
             hasConsensusData = false;
@@ -141,8 +143,7 @@ public final class DriverScheduler implements DriverIdleStrategy {
         if (workCount > 0 && wakeups.isActive()) {
             wakeups.wakeAll();
         }
-        if (hasSent) {
-            // A stream sends only one datagram per duty cycle.
+        if (wasSending) {
             hasSent = false;
         } else if (isWanted.get()) {
             standBy();
@@ -199,10 +200,7 @@ public final class DriverScheduler implements DriverIdleStrategy {
             wakeups.consensus().endSleep();
         }
         hasSent = sleeper.endSleep() || hasOutput;
-        for (int i = 0; hasSent && i < MAX_BURST; i++) {
-            hasSent = false;
-            running.send();
-        }
+        sendBurst(running);
         final long nowNs = System.nanoTime();
         if (nowNs - cycleNs >= CYCLE_INTERVAL_NS) {
             cycleNs = nowNs;
@@ -211,6 +209,14 @@ public final class DriverScheduler implements DriverIdleStrategy {
             running.receive();
         }
         wakeReaders(running);
+    }
+
+    /** A stream sends only one datagram per duty cycle of the sender. */
+    private void sendBurst(final DriverInternals running) {
+        for (int i = 0; hasSent && i < MAX_BURST; i++) {
+            hasSent = false;
+            running.send();
+        }
     }
 
     private void wakeReaders(final DriverInternals running) {

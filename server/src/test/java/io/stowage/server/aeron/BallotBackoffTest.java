@@ -8,24 +8,15 @@ import static io.aeron.cluster.ElectionState.LEADER_LOG_REPLICATION;
 import static io.aeron.cluster.ElectionState.NOMINATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aeron.Counter;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
-import io.stowage.server.cluster.ElectionContext;
-import io.stowage.server.config.HostConfig;
-import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.status.CountersManager;
 import org.junit.jupiter.api.Test;
 
 class BallotBackoffTest {
-    private final CountersManager counters = new CountersManager(
-            new UnsafeBuffer(ByteBuffer.allocateDirect(4_096)), new UnsafeBuffer(ByteBuffer.allocateDirect(1_024)));
-    private final ConsensusModule.Context module =
-            new ConsensusModule.Context().electionStateCounter(new Counter(counters, counters.allocate("step")));
-    private final LongConsumer dutyCycle = BallotBackoff.of(module, new ElectionContext(new HostConfig()));
+    private long flushMs;
+    private long nowMs;
+    private final BallotBackoff backoff =
+            new BallotBackoff(100_000_000, () -> BallotBackoff.LONGEST_NS, () -> flushMs * 1_000_000);
 
     @Test
     void shouldDoubleAfterEachLostBallotUpToTheLimit() {
@@ -37,21 +28,32 @@ class BallotBackoffTest {
                 .isEqualTo(2 * 400);
         assertThat(millisAfter(FOLLOWER_BALLOT, CANVASS)).isEqualTo(800);
         assertThat(millisAfter(CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, CANVASS))
-                .isEqualTo(1_000);
+                .isEqualTo(3_200);
+        assertThat(millisAfter(CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, CANVASS))
+                .isEqualTo(10_000);
     }
 
     @Test
-    void shouldStartTheNextElectionWithTheConfiguredTimeout() {
+    void shouldResetOnlyAfterALeaderHasLasted() {
         assertThat(millisAfter(CANDIDATE_BALLOT, CANVASS, CANDIDATE_BALLOT, LEADER_LOG_REPLICATION))
                 .isEqualTo(200);
-        assertThat(millisAfter(CLOSED, CANVASS)).isEqualTo(100);
+        assertThat(millisAfter(CLOSED, CANVASS, CLOSED)).isEqualTo(200);
+        nowMs += 10_000;
+        assertThat(millisAfter(CANVASS)).isEqualTo(100);
+    }
+
+    @Test
+    void shouldAllowForSlowFlushesWithoutDelayingAWinner() {
+        flushMs = 250;
+        assertThat(millisAfter(CANVASS, NOMINATE, CANDIDATE_BALLOT)).isEqualTo(1_000);
+        assertThat(backoff.timeoutNs(CANDIDATE_BALLOT, true, nowMs)).isEqualTo(100_000_000);
     }
 
     private long millisAfter(final ElectionState... steps) {
+        long timeoutNs = 0;
         for (final ElectionState step : steps) {
-            module.electionStateCounter().set(step.code());
-            dutyCycle.accept(0);
+            timeoutNs = backoff.timeoutNs(step, false, nowMs);
         }
-        return TimeUnit.NANOSECONDS.toMillis(module.electionTimeoutNs());
+        return TimeUnit.NANOSECONDS.toMillis(timeoutNs);
     }
 }

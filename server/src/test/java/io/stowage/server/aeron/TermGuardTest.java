@@ -33,7 +33,7 @@ class TermGuardTest {
         members[0].leadershipTermId(TERM - 1).logPosition(TERM_START + 256);
         members[1].leadershipTermId(TERM).logPosition(TERM_START + 96);
         members[2].leadershipTermId(TERM - 1).logPosition(TERM_START + 512);
-        final TermGuard guard = new TermGuard(0);
+        final TermGuard guard = new TermGuard(0, 0);
         guard.onLaunch(new ReportedPositions(members));
 
         try (RecordingLog log = new RecordingLog(directory, true);

@@ -67,7 +67,7 @@ class ClusterSessionQuotasTest {
 
     @Test
     @Tag("slow")
-    void shouldEvictLeakedSessionsAndRefuseABacklogOfQueries() {
+    void shouldEvictLeakedSessionsAndAnswerEveryPipelinedQuery() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.generate(new SecureRandom()))) {
             final ClusterMemberContext ctx = cluster.context(0);
             ctx.sessions().maxSessions(2).replyQueueBytes(16 << 20);
@@ -82,18 +82,15 @@ class ClusterSessionQuotasTest {
                 final UnsafeBuffer query =
                         new FrameBuilder().as(TestCluster.CLUSTER, role, 1).stateHashQuery();
                 final ReplyHeaderDecoder reply = new ReplyHeaderDecoder();
-                boolean isRefused = false;
-                for (int burst = 1 << 12; !isRefused; burst *= 2) {
-                    assertThat(burst).isLessThan(1 << 20);
-                    for (int i = 0; i < burst; i++) {
-                        greedy.send(query);
-                    }
-                    other.stateHash();
-                    for (int i = 0; i < burst; i++) {
-                        isRefused |= reply.wrap(greedy.await(), MessageHeaderEncoder.ENCODED_LENGTH)
-                                        .result()
-                                == ResultCode.BUSY;
-                    }
+                final int burst = 1 << 14;
+                for (int i = 0; i < burst; i++) {
+                    greedy.send(query);
+                }
+                other.stateHash();
+                for (int i = 0; i < burst; i++) {
+                    assertThat(reply.wrap(greedy.await(), MessageHeaderEncoder.ENCODED_LENGTH)
+                                    .result())
+                            .isEqualTo(ResultCode.OK);
                 }
                 greedy.stateHash();
             }

@@ -24,4 +24,22 @@ class CatchUpProgressTest {
         assertThat(progress.lostBytes(term, 2048, 64)).isZero();
         assertThat(progress.lostBytes(term + 1, 0, 64)).isZero();
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, -1, Integer.MIN_VALUE, Integer.MAX_VALUE})
+    void shouldTakeLiveDataOnlyNearTheReplay(final int term) {
+        final CatchUpProgress progress = new CatchUpProgress();
+        assertThat(progress.isFarAhead(term, 1 << 20)).isFalse();
+
+        progress.onReceived(term, 64);
+
+        assertThat(progress.isFarAhead(term - 1, 1 << 20)).isFalse();
+        assertThat(progress.isFarAhead(term, 64 + CatchUpProgress.MAX_GAP_BYTES))
+                .isFalse();
+        assertThat(progress.isFarAhead(term, 96 + CatchUpProgress.MAX_GAP_BYTES))
+                .isTrue();
+        assertThat(progress.isFarAhead(term + 1, 0)).isTrue();
+        progress.onReceived(term + 1, 0);
+        assertThat(progress.isFarAhead(term + 1, 64)).isFalse();
+    }
 }

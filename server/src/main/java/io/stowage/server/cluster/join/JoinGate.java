@@ -2,12 +2,16 @@ package io.stowage.server.cluster.join;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterEvent;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
 import io.stowage.server.UpgradePolicy;
+import io.stowage.server.aeron.BallotBackoff;
 import io.stowage.server.aeron.GuardedModule;
+import io.stowage.server.aeron.LeaderPacing;
 import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
@@ -25,6 +29,7 @@ import java.net.BindException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
@@ -92,7 +97,9 @@ public final class JoinGate implements AutoCloseable {
             throw failure(e);
         }
         own.offer = ctx.upgradePolicy() == UpgradePolicy.AUTO ? ctx.configuredLimits() : null;
-        terms = new TermGuard(ctx.elections().queryTimeoutNs() + ctx.elections().longestCandidateTimeoutNs());
+        terms = new TermGuard(
+                ctx.elections().queryTimeoutNs() + ctx.elections().longestCandidateTimeoutNs(),
+                canCandidateHide() ? BallotBackoff.LONGEST_NS : 0);
         filter = new ConsensusFilter(ctx.members(), own, names, terms, encryption);
         filter.onFeatureLevel(member.featureLevel());
     }
@@ -157,21 +164,37 @@ public final class JoinGate implements AutoCloseable {
      * It also shortens the module's startup wait for absent members: by the time since this gate was created, or to one
      * election timeout if those members are known not to vote.
      */
-    public LongConsumer observer(final ConsensusModule.Context module) {
+    public LongConsumer observer(final ConsensusModule.Context module, final LongSupplier flushNs) {
         final MembershipWatch current = Objects.requireNonNull(watch);
         final long shortestNs = ctx.elections().electionTimeoutNs();
         final long remainingNs =
                 Math.max(2 * shortestNs, ctx.elections().startupCanvassTimeoutNs() - (System.nanoTime() - startNs));
+        final BallotBackoff ballots =
+                new BallotBackoff(ctx.elections().candidateTimeoutNs(), this::longestBallotNs, flushNs);
         return time -> {
             own.observe(module);
             terms.observe(module);
+            module.electionTimeoutNs(
+                    ballots.timeoutNs(ElectionState.get(module.electionStateCounter()), terms.hasMajority(), time));
             module.startupCanvassTimeoutNs(current.hasAllVoters() ? shortestNs : remainingNs);
         };
     }
 
+    /** Returns whether a majority can confirm a leader to a voter while its candidate's ballot is still open. */
+    private boolean canCandidateHide() {
+        return ctx.members().size() >= 5;
+    }
+
+    /** Voters of earlier releases do not allow for long ballots. */
+    private long longestBallotNs() {
+        return canCandidateHide() && member.featureLevel() < FeatureLevel.TABLE_IDENTITY
+                ? ctx.elections().longestCandidateTimeoutNs()
+                : BallotBackoff.LONGEST_NS;
+    }
+
     /** Launches the consensus module with the safety checks in place. Its context must have an {@link #observer}. */
-    public ConsensusModule launch(final ConsensusModule.Context module) {
-        return GuardedModule.launch(module, terms, encryption);
+    public ConsensusModule launch(final ConsensusModule.Context module, final LeaderPacing pacing) {
+        return GuardedModule.launch(module, terms, encryption, pacing);
     }
 
     /**

@@ -29,6 +29,9 @@ final class ElectionStallDetector {
 
     private static final int REJOIN_AFTER = 30;
 
+    /** With a long election timeout, the first rejoin comes after this time, but not before five timeouts. */
+    private static final long REJOIN_NS = TimeUnit.MINUTES.toNanos(1);
+
     /**
      * The follower states in which a stall leads to a rejoin. Replication of earlier terms is excluded: no position
      * shows its progress, and it has its own timeouts.
@@ -40,6 +43,7 @@ final class ElectionStallDetector {
     private static final long LONGEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final long timeoutNs;
+    private final long firstRejoinNs;
     /** The stall that is normal in the first election; 0 after it. */
     private long startupAllowanceNs;
 
@@ -54,7 +58,8 @@ final class ElectionStallDetector {
         startupAllowanceNs = startupTimeoutNs + REPORT_AFTER * electionTimeoutNs;
         timeoutNs = electionTimeoutNs;
         lastCheckNs = nowNs;
-        rejoinTimeoutNs = REJOIN_AFTER * timeoutNs;
+        firstRejoinNs = Math.clamp(REJOIN_NS, 5 * timeoutNs, REJOIN_AFTER * timeoutNs);
+        rejoinTimeoutNs = firstRejoinNs;
         reset();
     }
 
@@ -69,7 +74,7 @@ final class ElectionStallDetector {
         lastCheckNs = nowNs;
         if (step == ElectionState.CLOSED) {
             startupAllowanceNs = 0;
-            rejoinTimeoutNs = REJOIN_AFTER * timeoutNs;
+            rejoinTimeoutNs = firstRejoinNs;
         }
         if (step == ElectionState.CLOSED || progress != lastProgress) {
             lastProgress = progress;

@@ -39,7 +39,6 @@ import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.cluster.session.EngineSessionIds;
 import io.stowage.server.cluster.session.Principal;
-import io.stowage.server.cluster.session.QueryBacklog;
 import io.stowage.server.events.EventRecorder;
 import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.host.HostEntryFrames;
@@ -88,7 +87,6 @@ public final class StowageService implements ClusteredService {
     private final LoopMeter meter;
     private final LogPageReclaimer logPages;
     private final ClusterSessions sessions = new ClusterSessions();
-    private final QueryBacklog backlog = new QueryBacklog();
     private final HostEntryFrames hostFrames = new HostEntryFrames();
     private final RequestValidator validator;
     private final ChunkEntries chunkEntries;
@@ -435,13 +433,9 @@ public final class StowageService implements ClusteredService {
             case QUERY -> {
                 if (!session.isOpen()) {
                     refuse(session, ResultCode.NOT_READY, Reason.NONE, 0, 0);
-                } else if (replies().isLeading() && !backlog.admits(session, timestamp)) {
-                    refuse(session, ResultCode.BUSY, Reason.NONE, 0, 0);
                 } else if (replies().isLeading()) {
                     queryCount++;
-                    final long beganNs = System.nanoTime();
                     onQuery(session, buffer, offset, length);
-                    backlog.onExecuted(session, System.nanoTime() - beganNs);
                 }
             }
         }

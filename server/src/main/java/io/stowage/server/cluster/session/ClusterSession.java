@@ -50,9 +50,6 @@ public final class ClusterSession implements SessionIdentity {
     private boolean mustEnd;
     private boolean isInherited;
 
-    /** The log time at which its last query ended, by the account of {@link QueryBacklog}. */
-    long queryEndNs;
-
     public ClusterSession(final ClientSession client, final Principal principal) {
         this.client = client;
         this.principal = principal;

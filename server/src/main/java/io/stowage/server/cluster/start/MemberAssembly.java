@@ -15,8 +15,8 @@ import io.stowage.engine.Engine;
 import io.stowage.server.HostFailedException;
 import io.stowage.server.ServerException;
 import io.stowage.server.admin.HostStatus;
-import io.stowage.server.aeron.BallotBackoff;
 import io.stowage.server.aeron.CatchUpBackoff;
+import io.stowage.server.aeron.LeaderPacing;
 import io.stowage.server.aeron.ServiceClient;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -335,15 +335,17 @@ public final class MemberAssembly implements AutoCloseable {
                 .errorHandler(host.storageErrors())
                 .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
+        final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition);
         final ConsensusModule launched = joined.keep(gate.launch(
                 contexts.consensus(limits.rulesHash(), () -> memberProgress.position() > 0, gate)
-                        .clusterTimeConsumerSupplier(module -> BallotBackoff.of(module, ctx.elections())
-                                .andThen(new CatchUpBackoff(module))
+                        .clusterTimeConsumerSupplier(module -> new CatchUpBackoff(module)
+                                .andThen(time -> pacing.onCycle(module, time))
                                 .andThen(time -> AeronContexts.allowLocalIngress(module))
-                                .andThen(gate.observer(module)))
+                                .andThen(gate.observer(module, () -> statuses.flushNs(ctx.memberId()))))
                         .threadFactory(coreThreads())
                         .errorHandler(gate::onConsensusError)
-                        .terminationHook(this::onTerminated)));
+                        .terminationHook(this::onTerminated),
+                pacing));
         ctx.media().wakeups().addOwnClient(launched.context().aeron());
         return launched;
     }

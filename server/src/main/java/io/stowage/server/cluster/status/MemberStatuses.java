@@ -46,6 +46,14 @@ public final class MemberStatuses {
         return joined.getCount() == memberCount ? joined.getMin() : 0;
     }
 
+    /** Returns how long a member's last test flush took, or 0 before its first report. */
+    public long flushNs(final int member) {
+        final Report report = reports.get(member);
+        return report == null
+                ? 0
+                : TimeUnit.MICROSECONDS.toNanos(report.status().flushMicros());
+    }
+
     /** Writes the current statuses as the rows of a reply. */
     public void writeTo(final MemberStatusReplyEncoder reply) {
         StatusFrame.writeRows(reply, current(System.nanoTime()));

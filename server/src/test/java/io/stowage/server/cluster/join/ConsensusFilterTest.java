@@ -161,7 +161,7 @@ class ConsensusFilterTest {
                 MEMBERS,
                 stateOf(identity),
                 new MemberNameResolver(MEMBERS, ListedHosts.NONE),
-                new TermGuard(0),
+                new TermGuard(0, 0),
                 MemberEncryption.ofMember(EncryptionMode.OFF, () -> Secrets.NONE, MEMBERS, 0));
     }
 

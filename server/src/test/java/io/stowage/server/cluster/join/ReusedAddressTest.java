@@ -45,7 +45,7 @@ class ReusedAddressTest {
             members,
             state(0),
             names,
-            new TermGuard(0),
+            new TermGuard(0, 0),
             MemberEncryption.ofMember(EncryptionMode.OFF, () -> Secrets.generate(new SecureRandom()), members, 0));
 
     @Test

@@ -82,6 +82,13 @@ class ElectionStallDetectorTest {
         assertThat(verdicts).containsExactly("10 STARTING", "70 REPORT", "110 REPORT");
     }
 
+    @Test
+    void shouldNotWaitForMinutesWithALongElectionTimeout() {
+        detector = new ElectionStallDetector(TimeUnit.SECONDS.toNanos(10), 0, 0);
+        remainIn(ElectionState.FOLLOWER_REPLAY, 60);
+        assertThat(verdicts).containsExactly("60 REJOIN");
+    }
+
     private void remainIn(final ElectionState step, final int seconds) {
         for (int i = 0; i < seconds; i++) {
             final ElectionStallDetector.Verdict verdict =
