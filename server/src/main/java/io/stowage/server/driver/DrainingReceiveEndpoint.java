@@ -238,8 +238,8 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
                 return;
             }
             final int length = received.bytes.position();
-            if (socket.isValidFrame(received.buffer, length)) {
-                socket.receiveHook(received.buffer, length, source);
+            if (isValidFrame(received.buffer, length)) {
+                receiveHook(received.buffer, length, source);
                 onDatagram(received.buffer, length, source, transportIndex);
             }
         }
