@@ -83,8 +83,9 @@ public final class LoopMeter {
      * @param commands the number of commands in the batch.
      * @param requests the number of commands plus queries.
      * @param position the log position after the batch.
+     * @return the duration of the batch in nanoseconds.
      */
-    public void applied(final int commands, final int requests, final long position) {
+    public long applied(final int commands, final int requests, final long position) {
         final long journalNs = journaledNs - beganNs;
         final long applyNs = clock.nanoTime() - journaledNs;
         batchCount += commands > 0 ? 1 : 0;
@@ -103,6 +104,7 @@ public final class LoopMeter {
                 recorded.record(commands, requests - commands, journalNs, applyNs, isFull, waitingBytes, position);
             }
         }
+        return journalNs + applyNs;
     }
 
     public long queryCount() {

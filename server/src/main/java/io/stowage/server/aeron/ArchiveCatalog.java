@@ -7,12 +7,14 @@ import io.aeron.archive.codecs.RecordingDescriptorEncoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder;
 import io.aeron.archive.codecs.RecordingDescriptorHeaderEncoder;
 import io.aeron.archive.codecs.RecordingState;
+import io.stowage.codecs.wire.DurableFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +38,7 @@ public final class ArchiveCatalog {
     private final Path file;
     private final UnsafeBuffer buffer;
     private final Map<Long, Recording> recordings = new TreeMap<>();
-    private final Map<Long, Integer> offsets = new HashMap<>();
+    private final Map<Long, Integer> offsets = new TreeMap<>();
 
     /** Reads the catalog. One that is missing or has no valid header has no recordings. */
     public ArchiveCatalog(final Path archive) throws IOException {
@@ -160,6 +162,20 @@ public final class ArchiveCatalog {
             catalog.seek(offset);
             catalog.write(buffer.byteArray(), offset, HEADER + length);
         }
+    }
+
+    /** Drops the entries of deleted recordings. Unlike Aeron's tool, it replaces the file atomically and durably. */
+    public void compact() throws IOException {
+        final Path staged = file.resolveSibling(FILE + ".tmp");
+        try (OutputStream out = Files.newOutputStream(staged)) {
+            out.write(buffer.byteArray(), 0, CatalogHeaderDecoder.BLOCK_LENGTH);
+            for (final int offset : offsets.values()) {
+                out.write(buffer.byteArray(), offset, HEADER + header(offset).length());
+            }
+        }
+        DurableFiles.forceTree(staged);
+        Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.forceDirectory(file.resolveSibling(""));
     }
 
     private static boolean hasHeader(final UnsafeBuffer bytes) {

@@ -194,7 +194,8 @@ public enum Key {
     SNAPSHOT_INTERVAL_BYTES(
             "snapshot.interval-bytes",
             size(1L << 30),
-            "Amount of log between snapshots. A standalone server also takes one at shutdown. 0: no automatic snapshots"
+            "Amount of log between snapshots. Unless it is set, a cluster also takes them by their measured cost."
+                    + " A standalone server also takes one at shutdown. 0: no automatic snapshots"
                     + " of any kind, so log and restart time grow until you run 'stowage snapshot' or 'stowage cluster snapshot'."),
     SNAPSHOT_KEEP("snapshot.keep", count(3), "Number of snapshots to retain."),
     SNAPSHOT_JOURNAL_KEEP_BYTES(
@@ -303,7 +304,8 @@ public enum Key {
             size(64L << 20),
             Range.of(bytes -> bytes >= 0, "cluster.log-early-snapshot-bytes must be 0 or more"),
             "Amount of replicated log after which the leader takes a snapshot as soon as the load is light (less than"
-                    + " 256 KiB of log per second, for 5 s). This shortens restarts. 0: wait for snapshot.interval-bytes."),
+                    + " 256 KiB of log per second, for 5 s). 0: wait for snapshot.interval-bytes. If neither is set,"
+                    + " snapshots are scheduled by their measured cost instead."),
 
     CLIENT_CONNECT(
             "client.connect",

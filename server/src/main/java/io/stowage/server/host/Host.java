@@ -265,11 +265,14 @@ public final class Host {
     }
 
     /** Starts to write snapshots as the journal grows, unless snapshots are disabled. */
-    public void scheduleSnapshots(final LongSupplier position, final Consumer<JournalFailedException> onJournalFault) {
+    public void scheduleSnapshots(
+            final SnapshotSchedule.Source source,
+            final LongSupplier position,
+            final Consumer<JournalFailedException> onJournalFault) {
         if (ctx.snapshots().isOn()) {
-            keep(SnapshotSchedule.start(
+            keep(new SnapshotSchedule(
                     ctx.directory(),
-                    ctx.limits(),
+                    source,
                     ctx.snapshots(),
                     position,
                     disk::wantsJournalSnapshot,

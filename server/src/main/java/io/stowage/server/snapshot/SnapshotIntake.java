@@ -115,7 +115,7 @@ public final class SnapshotIntake implements AutoCloseable {
     }
 
     /** Flushes the file, and applies a function to its contents. */
-    private long read(final ToLongFunction<DirectBuffer> reader) {
+    long read(final ToLongFunction<DirectBuffer> reader) {
         try {
             drain();
             channel.force(true);

@@ -2,6 +2,7 @@ package io.stowage.server.snapshot;
 
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.engine.snapshot.SnapshotCheck;
 import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalFailedException;
@@ -9,6 +10,8 @@ import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -20,16 +23,14 @@ import java.util.function.Supplier;
  * whatever the server's sync level.
  */
 public final class SnapshotMaker {
+    private static final long POLL_NS = 10_000_000;
+
     private final Path home;
     private final SnapshotStore store;
     private final Supplier<SnapshotStore.Restored> start;
 
     public SnapshotMaker(final Path home, final Limits limits) {
-        this(home, limits, new SnapshotStore(home));
-    }
-
-    SnapshotMaker(final Path home, final Limits limits, final SnapshotStore store) {
-        this(home, store, () -> store.restore(limits));
+        this(home, new SnapshotStore(home), () -> new SnapshotStore(home).restore(limits));
     }
 
     /**
@@ -78,6 +79,31 @@ public final class SnapshotMaker {
                     throw e;
                 }
             }
+        }
+    }
+
+    /**
+     * Publishes a snapshot of a member's running engine, without a replay. The engine's thread only copies its tables
+     * into the page cache; the calling thread waits for that, and then flushes the journal and the file.
+     */
+    public static Result copy(final Path home, final StorageStatus storage, final ReplayProgress progress) {
+        final SnapshotStore store = new SnapshotStore(home);
+        final CompletableFuture<Engine> request = new CompletableFuture<>();
+        try (SnapshotIntake file = new SnapshotIntake(home)) {
+            final CompletableFuture<Long> position = request.thenApply(engine -> {
+                engine.snapshot(file::add);
+                return engine.position();
+            });
+            storage.snapshotRequests.add(request);
+            while (!position.isDone()) {
+                progress.onProgress(0, 0, 0);
+                LockSupport.parkNanos(POLL_NS);
+            }
+            final SnapshotFile copied = new SnapshotFile(store.file(position.join()), position.join(), file.length());
+            JournalDurability.force(home, store.newestPosition());
+            final long stateHash = file.read(snapshot -> SnapshotCheck.stateHash(snapshot, 0));
+            file.publish(copied.position());
+            return new Result(copied, stateHash, 0, List.of());
         }
     }
 

@@ -1,10 +1,11 @@
 package io.stowage.server.snapshot;
 
-import io.stowage.engine.Limits;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.replay.ReplayProgress;
 import java.nio.file.Path;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,7 +27,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 60_000;
 
     private final SnapshotStore store;
-    private final SnapshotMaker maker;
+    private final Source source;
     private final Path home;
     private final SnapshotSettings settings;
     private final LongSupplier position;
@@ -37,10 +38,22 @@ public final class SnapshotSchedule implements AutoCloseable {
     private long nextPosition;
     private long nextEarlyNs = System.nanoTime();
 
-    SnapshotSchedule(
+    /** Publishes a snapshot, unless {@code progress} throws. */
+    public interface Source {
+        SnapshotMaker.Result make(ReplayProgress progress);
+    }
+
+    /**
+     * Starts the thread, which must be closed before the data directory {@code home} is unlocked.
+     *
+     * @param position supplies the log position, and must be thread-safe.
+     * @param isWantedEarly whether a snapshot is needed now, to reclaim disk space.
+     * @param journalFailed called on the schedule's thread if the journal cannot be flushed; its content on disk is
+     *     then unknown, and snapshots stop.
+     */
+    public SnapshotSchedule(
             final Path home,
-            final SnapshotStore store,
-            final SnapshotMaker maker,
+            final Source source,
             final SnapshotSettings settings,
             final LongSupplier position,
             final BooleanSupplier isWantedEarly,
@@ -52,32 +65,10 @@ public final class SnapshotSchedule implements AutoCloseable {
         this.isWantedEarly = isWantedEarly;
         this.errors = errors;
         this.journalFailed = journalFailed;
-        this.store = store;
-        this.maker = maker;
+        this.store = new SnapshotStore(home);
+        this.source = source;
         nextPosition = store.newestPosition() + settings.intervalBytes();
         task.start();
-    }
-
-    /**
-     * Starts the thread that takes snapshots of the data directory {@code home} as the log grows.
-     *
-     * @param position supplies the log position, and must be thread-safe.
-     * @param isWantedEarly whether a snapshot is needed now, to reclaim disk space.
-     * @param journalFailed called on the schedule's thread if the journal cannot be flushed; its content on disk is
-     *     then unknown, and snapshots stop.
-     * @return the schedule, to be closed before the directory is unlocked.
-     */
-    public static SnapshotSchedule start(
-            final Path home,
-            final Limits limits,
-            final SnapshotSettings settings,
-            final LongSupplier position,
-            final BooleanSupplier isWantedEarly,
-            final ErrorHandler errors,
-            final Consumer<JournalFailedException> journalFailed) {
-        final SnapshotStore store = new SnapshotStore(home);
-        final SnapshotMaker maker = new SnapshotMaker(home, limits, store);
-        return new SnapshotSchedule(home, store, maker, settings, position, isWantedEarly, errors, journalFailed);
     }
 
     private void check() {
@@ -103,7 +94,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private void snapshotAndPrune() {
         try {
             final long startNs = System.nanoTime();
-            final SnapshotMaker.Result made = maker.make((entries, at, timestampMs) -> stopIfClosing());
+            final SnapshotMaker.Result made = source.make((entries, at, timestampMs) -> stopIfClosing());
             made.warnings().forEach(LOGGER::warn);
             LOGGER.info(
                     "snapshot at position {}: {} bytes, {} entries replayed for it in {} ms",
@@ -111,7 +102,7 @@ public final class SnapshotSchedule implements AutoCloseable {
                     made.file().bytes(),
                     made.replayed(),
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
-        } catch (final ClosingException stopped) {
+        } catch (final CancellationException stopped) {
             LOGGER.debug("abandoning the snapshot in progress: the server is stopping");
             return;
         } catch (final JournalFailedException e) {
@@ -142,7 +133,7 @@ public final class SnapshotSchedule implements AutoCloseable {
 
     private void stopIfClosing() {
         if (task.isEnded()) {
-            throw new ClosingException();
+            throw new CancellationException();
         }
     }
 
@@ -150,13 +141,5 @@ public final class SnapshotSchedule implements AutoCloseable {
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);
-    }
-
-    private static final class ClosingException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private ClosingException() {
-            super("the server stops", null, false, false);
-        }
     }
 }

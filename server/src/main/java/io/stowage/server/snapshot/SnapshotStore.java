@@ -353,9 +353,10 @@ public final class SnapshotStore {
         return directory.resolve(String.format(Locale.ROOT, "snapshot-%019d.bin", position));
     }
 
-    /** Returns this process's temporary path for a snapshot whose position is not known yet. */
+    /** Returns this thread's temporary path for a snapshot whose position is not known yet. */
     Path unfinished() {
-        return SnapshotWriter.unfinished(directory.resolve("snapshot.bin"));
+        final long thread = Thread.currentThread().threadId();
+        return SnapshotWriter.unfinished(directory.resolve("snapshot.bin." + thread));
     }
 
     /**

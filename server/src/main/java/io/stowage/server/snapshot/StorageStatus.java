@@ -1,13 +1,17 @@
 package io.stowage.server.snapshot;
 
+import io.stowage.engine.Engine;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** What a server knows of damage in stored data and of backups, shared between threads. */
+/** What a server knows of damage in stored data, of snapshots and of backups, shared between threads. */
 public final class StorageStatus {
     public static final long LOG_READABLE = 1;
     public static final long NEEDS_SNAPSHOT = Long.MAX_VALUE;
@@ -24,6 +28,12 @@ public final class StorageStatus {
     public final AtomicReference<List<Integer>> damagedMembers = new AtomicReference<>(List.of());
     public final AtomicBoolean wantsScrub = new AtomicBoolean();
     public final AtomicBoolean wantsSnapshot = new AtomicBoolean();
+
+    /** The replicated log position of the cluster snapshot that this member last took or loaded. */
+    public final AtomicLong snapshotPosition = new AtomicLong();
+
+    /** A member completes these on its engine's thread, when its journal has every applied entry. */
+    public final Queue<CompletableFuture<Engine>> snapshotRequests = new ConcurrentLinkedQueue<>();
 
     public final AtomicLong lastBackupMs = new AtomicLong();
 

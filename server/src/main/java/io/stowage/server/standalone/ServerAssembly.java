@@ -191,10 +191,11 @@ public final class ServerAssembly implements AutoCloseable {
         // Runs after the snapshot schedule is closed: a scheduled snapshot at the final position would write the same
         // file.
         host.keep(this::summarise);
-        host.scheduleSnapshots(this::journalPosition, failure -> {
-            journal.giveUp();
-            agent.end(failure);
-        });
+        host.scheduleSnapshots(
+                new SnapshotMaker(ctx.directory(), ctx.limits())::make, this::journalPosition, failure -> {
+                    journal.giveUp();
+                    agent.end(failure);
+                });
         host.supervise(invoker == null ? agent::progress : System::nanoTime, () -> invoker != null, failure -> {
             agent.end(failure);
             ctx.terminationHook().run();

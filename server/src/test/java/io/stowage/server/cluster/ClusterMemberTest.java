@@ -323,6 +323,19 @@ class ClusterMemberTest {
     }
 
     @Test
+    void shouldCopyTheJournalsSnapshotsFromTheRunningEngine() {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
+            cluster.start(0, cluster.context(0).snapshots(new SnapshotSettings(1, 2, 0, 0)));
+            registerNodes(cluster);
+
+            cluster.await(() -> new SnapshotStore(cluster.directoryOf(0)).newestPosition() > 0, "no snapshot file");
+
+            assertJournalReplaysTo(cluster.stop(0));
+            assertThat(new SnapshotStore(cluster.directoryOf(0)).check()).allMatch(each -> each.fault() == null);
+        }
+    }
+
+    @Test
     void shouldSnapshotEarlyUnderLightLoad() {
         try (TestCluster cluster = new TestCluster(directory, 3, Secrets.NONE).withLongElectionTimeout()) {
             // given

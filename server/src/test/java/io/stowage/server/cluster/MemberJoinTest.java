@@ -9,12 +9,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.NodeStateFile;
 import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.cluster.log.LogCopy;
+import io.stowage.server.cluster.log.LogCopySource;
+import io.stowage.server.cluster.log.LogRecovery;
+import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.members.ListedHosts;
+import io.stowage.server.cluster.members.MemberNameResolver;
+import io.stowage.server.config.EncryptionMode;
+import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.session.Secrets;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -22,6 +32,7 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +88,89 @@ class MemberJoinTest {
                 cluster.start(follower);
 
                 awaitCaughtUp(cluster, follower);
+            }
+        }
+    }
+
+    @Test
+    void shouldDropDeletedSnapshotsFromTheIndexesAtStartup() throws IOException {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll()) {
+            final Path home = cluster.directoryOf(0);
+            createPool(cluster, "before");
+            for (int i = 0; i < 12; i++) {
+                snapshot(cluster, 0);
+            }
+            cluster.await(() -> Files.notExists(home.resolve("archive/22-0.rec")), "old snapshots are not deleted");
+            cluster.stop(0);
+
+            assertThat(LogRecovery.run(home, null).condition()).isEqualTo(LogState.Condition.INTACT);
+
+            assertThat(Files.size(home.resolve("cluster/recording.log"))).isLessThan(512);
+            assertThat(Files.size(home.resolve("archive/archive.catalog"))).isLessThan(2_048);
+            cluster.start(0);
+            createPool(cluster, "after");
+            snapshot(cluster, 0);
+            cluster.stop(0);
+            cluster.start(0);
+            assertThat(pools(cluster)).contains("before", "after");
+        }
+    }
+
+    /** Needs a quiet machine: a member that gets no prompt replies at startup replays the log. */
+    @Test
+    @Tag("long")
+    void shouldFetchTheStateIfItStartsFarBehind() {
+        try (TestCluster cluster = start()) {
+            cluster.stop(2);
+            createPool(cluster, "missed");
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                while (cluster.awaitLeader().commitPosition() < 66 << 20) {
+                    client.send(new UnsafeBuffer(new byte[60 << 10]));
+                    client.poll();
+                }
+            }
+            snapshot(cluster, 0, 1);
+
+            cluster.start(2);
+
+            awaitCaughtUp(cluster, 2);
+            assertThat(cluster.directoryOf(2)).isDirectoryContaining("glob:**/journal.before-*");
+            cluster.stop(0);
+            assertThat(pools(cluster)).contains("first", "missed");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void shouldNotAddEverySnapshotToAFollowingBackup() {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll()) {
+            createPool(cluster, "first");
+            final MemberEndpoints members = cluster.context(0).members();
+            final LogCopySource source = new LogCopySource(
+                    members.members(),
+                    new MemberNameResolver(members, ListedHosts.NONE),
+                    false,
+                    Secrets.NONE,
+                    MemberEncryption.ofMember(EncryptionMode.OFF, () -> Secrets.NONE, members, 0),
+                    "127.0.0.1",
+                    1 << 20,
+                    Long.MAX_VALUE);
+            try (LogCopy copy = new LogCopy(directory.resolve("backup"), source)) {
+                cluster.await(() -> copy.work() == 0 && copy.isComplete(), "the copy does not complete");
+                final File index =
+                        directory.resolve("backup/cluster/recording.log").toFile();
+                final long before = index.length();
+                snapshot(cluster, 0);
+                cluster.await(() -> copy.work() == 0 && index.length() > before, "the snapshot is not copied");
+                final long copied = copy.contents().snapshotPosition();
+
+                snapshot(cluster, 0);
+                // The copy asks for new snapshots every ten seconds.
+                final long endNs = System.nanoTime() + 14_000_000_000L;
+                cluster.await(() -> copy.work() == 0 && System.nanoTime() - endNs > 0, "the copy is never idle");
+
+                assertThat(copy.contents().snapshotPosition()).isEqualTo(copied);
+                copy.verify();
             }
         }
     }

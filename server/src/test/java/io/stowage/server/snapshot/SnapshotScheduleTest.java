@@ -31,8 +31,7 @@ class SnapshotScheduleTest {
         final CompletableFuture<JournalFailedException> reported = new CompletableFuture<>();
         final SnapshotSchedule schedule = new SnapshotSchedule(
                 directory,
-                store,
-                maker,
+                maker::make,
                 new SnapshotSettings(1, 2, 0, 0),
                 () -> Long.MAX_VALUE / 2,
                 () -> false,

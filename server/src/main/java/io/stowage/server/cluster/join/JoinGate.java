@@ -109,32 +109,34 @@ public final class JoinGate implements AutoCloseable {
         return filter;
     }
 
-    /**
-     * Starts the member if its log is intact, and otherwise starts to wait until it may vote. The media driver must be
-     * running.
-     */
-    public void open() {
+    /** Starts to query the other members in the background. The media driver must be running. */
+    public void queryMembers() {
         try {
-            if (own.log().condition() != Condition.INTACT) {
-                port = opened.keep(PendingJoin.bindPort(ctx, this::onError));
-            }
             final PeerProbe probe = opened.keep(new PeerProbe(
                     ctx.members(),
                     ctx.memberId(),
                     names,
                     encryption,
                     ctx.elections().queryTimeoutNs()));
-            final MembershipWatch started =
-                    opened.keep(new MembershipWatch(ctx, own, filter, member, probe, errors).start());
-            watch = started;
-            if (own.log().condition() == Condition.INTACT) {
-                startMember();
-                return;
-            }
-            pending = new PendingJoin(ctx, own, names, probe, started);
+            watch = opened.keep(new MembershipWatch(ctx, own, filter, member, probe, errors).start());
         } catch (final IOException e) {
             throw failure(e);
         }
+    }
+
+    /** Starts the member if its log is intact and recent, and otherwise starts to wait until it may vote. */
+    public void open() {
+        final MembershipWatch started = Objects.requireNonNull(watch);
+        if (own.log().condition() == Condition.INTACT && (ctx.members().size() <= 2 || !started.isFarBehind())) {
+            try {
+                startMember();
+                return;
+            } catch (final IOException e) {
+                throw failure(e);
+            }
+        }
+        port = opened.keep(PendingJoin.bindPort(ctx, this::onError));
+        pending = new PendingJoin(ctx, own, names, started.probe, started);
         if (ctx.members().size() == 1) {
             awaitPermission();
         } else {

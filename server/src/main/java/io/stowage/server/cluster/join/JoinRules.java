@@ -193,6 +193,11 @@ record JoinRules(
                                 isVoter.test(peer) || (own.hasHistory() && peer.condition() != Condition.INTACT));
     }
 
+    /** Returns whether a leader's newest snapshot is more than {@code bytes} beyond the end of this member's log. */
+    boolean trailsSnapshotBy(final long bytes) {
+        return cluster().anyMatch(peer -> peer.activity() == Activity.LEADING && peer.logEnd() - own.logEnd() > bytes);
+    }
+
     /** Returns whether this member and those that reply are a majority. */
     boolean reachesMajority() {
         return cluster().count() + earlier.size() >= majority();

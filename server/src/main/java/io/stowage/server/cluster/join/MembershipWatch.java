@@ -8,6 +8,7 @@ import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.RecordedLog;
+import io.stowage.server.config.Key;
 import io.stowage.server.encryption.EncryptionWatch;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.snapshot.StorageStatus;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.agrona.ErrorHandler;
 import org.slf4j.Logger;
@@ -40,13 +43,17 @@ final class MembershipWatch implements AutoCloseable {
     /** How long a member may be without a leader before it checks whether its log is too far behind. */
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(3);
 
+    /** Fetching the state takes about as long as catching up on this much log. */
+    private static final long FETCH_BYTES = 64 << 20;
+
     private final ClusterMemberContext ctx;
     private final LogFiles files;
     private final OwnState own;
     private final ConsensusFilter filter;
     private final Participant member;
-    private final PeerProbe probe;
+    final PeerProbe probe;
     private final ArchiveProbe archives;
+    private final CountDownLatch firstRounds;
     private final EncryptionWatch encryption;
     private final PeriodicTask task = new PeriodicTask("stowage-membership", INTERVAL_MS, this::check, this::onError);
     private final DamageRepair repair = new DamageRepair();
@@ -73,6 +80,8 @@ final class MembershipWatch implements AutoCloseable {
         this.filter = filter;
         this.member = member;
         this.probe = probe;
+        // The key exchange may use up the first round.
+        firstRounds = new CountDownLatch(probe.encryption().isEnabled() ? 2 : 1);
         encryption = new EncryptionWatch(probe.encryption(), ctx.directory());
         archives = new ArchiveProbe(ctx, this::needsArchiveOf, errors);
     }
@@ -127,6 +136,16 @@ final class MembershipWatch implements AutoCloseable {
         return count > ctx.members().size() / 2 && rules().earlier().isEmpty() ? common : Optional.empty();
     }
 
+    /** Waits for the first replies, and returns whether fetching the state would be faster than catching up. */
+    boolean isFarBehind() {
+        for (int ms = 0; ms < 1_000 && firstRounds.getCount() > 0; ms++) {
+            LockSupport.parkNanos(1_000_000);
+        }
+        final boolean isKeepSet = ctx.config().isSet(Key.CLUSTER_LOG_KEEP_BYTES);
+        return rules().trailsSnapshotBy(
+                        Math.max(FETCH_BYTES, isKeepSet ? ctx.log().keepBytes() : 0));
+    }
+
     private boolean needsArchiveOf(final int id) {
         final PeerState state = own.get();
         final Optional<PeerState> peer =
@@ -142,6 +161,7 @@ final class MembershipWatch implements AutoCloseable {
         try {
             filter.onFeatureLevel(member.featureLevel());
             probe.queryAll(own.get(), filter.mtuLength);
+            firstRounds.countDown();
             encryption.check();
             final JoinRules rules = rules();
             hasAllVoters = rules.hasAllVoters();

@@ -46,7 +46,8 @@ final class OwnState {
         final long voted = Math.max(term, votedTerm);
         final long readable = storage.readableFrom.get();
         final long backup = storage.lastBackupMs.get();
-        return new PeerState(member, identity, found.condition(), current, term, found.end(), voted, readable, backup);
+        final long end = current == Activity.LEADING ? storage.snapshotPosition.get() : found.end();
+        return new PeerState(member, identity, found.condition(), current, term, end, voted, readable, backup);
     }
 
     long tag() {

@@ -7,7 +7,8 @@ import io.stowage.server.cluster.log.LogState.Condition;
  * What a member reports about its log and its part in elections.
  *
  * @param term the last leadership term in its log.
- * @param logEnd where its log ended when it was recovered or copied at startup; it does not advance.
+ * @param logEnd where its log ended when it was recovered or copied at startup; it does not advance. A leader
+ *     reports the position of its newest snapshot instead.
  * @param votedTerm the highest term in which it may have voted.
  * @param readableFrom 0 unless its archive is damaged; see {@link io.stowage.server.snapshot.StorageStatus}.
  * @param lastBackupMs the time of the last verified backup that it knows of, or 0.

@@ -104,12 +104,12 @@ final class PendingJoin {
                         ctx.memberId(),
                         replying(rules));
             }
-            if (own.log().cause().equals(DamageRepair.CAUSE)
+            if ((isIntact() || own.log().cause().equals(DamageRepair.CAUSE))
                     && rules.confirmedLeader().isEmpty()) {
                 if (System.nanoTime() - startNs < 3 * ctx.elections().electionTimeoutNs()) {
                     continue;
                 }
-                LOGGER.warn("member {} postpones its repair, because the others have no leader", ctx.memberId());
+                LOGGER.warn("member {} keeps its log, because the others have no leader", ctx.memberId());
                 new LogFiles(ctx.directory()).markCaughtUp();
                 own.markIntact();
                 return true;
@@ -125,13 +125,19 @@ final class PendingJoin {
                 case JoinRules.Fetch leader -> {
                     // For one election timeout, the leader may still count this member's previous process in its
                     // majority.
-                    if (System.nanoTime() - startNs > ctx.elections().electionTimeoutNs() && fetch(leader, task)) {
+                    if (System.nanoTime() - startNs > ctx.elections().electionTimeoutNs()
+                            && (fetch(leader, task) || (isIntact() && !task.isEnded()))) {
                         return true;
                     }
                 }
             }
         } while (task.pause(CHECK_INTERVAL_MS));
         return false;
+    }
+
+    /** A member with an intact log fetches the state only to save time, and starts with that log if it cannot. */
+    private boolean isIntact() {
+        return own.log().condition() == Condition.INTACT;
     }
 
     private JoinRules.Decision decide(final JoinRules rules) {
@@ -187,7 +193,8 @@ final class PendingJoin {
      * member with a wrong secret would otherwise join, and fail in a later election.
      */
     private void requireAcceptedSecret(final int source) {
-        if (ctx.canProveItself()
+        if (!isIntact()
+                && ctx.canProveItself()
                 && RecordedLog.rejects(RecordedLog.remoteContext(
                                 ctx.media().aeronDirectoryName(),
                                 ctx.members().member(source).archive(),
@@ -206,7 +213,7 @@ final class PendingJoin {
         LOGGER.info(
                 "member {} fetches the state from the leader, because {}",
                 ctx.memberId(),
-                own.log().cause());
+                isIntact() ? "its log is far behind" : own.log().cause());
         final StagedCopy staged = new StagedCopy(ctx.directory());
         try {
             if (!copy(staged, leader, task)) {
@@ -220,7 +227,7 @@ final class PendingJoin {
             LOGGER.info("member {} has fetched the state, up to log position {}", ctx.memberId(), copied.end());
             return true;
         } catch (final ServerException | AeronException e) {
-            LOGGER.warn("member {} could not fetch the state, and will try again: {}", ctx.memberId(), e.getMessage());
+            LOGGER.warn("member {} could not fetch the state: {}", ctx.memberId(), e.getMessage());
             task.pause(RETRY_PAUSE_MS);
             return false;
         } finally {
@@ -236,6 +243,9 @@ final class PendingJoin {
         final long freeBytes = ctx.directory().toFile().getUsableSpace();
         if (freeBytes >= Math.max(ctx.journal().minFreeBytes(), DiskFaults.FULL_BYTES)) {
             return;
+        }
+        if (isIntact()) {
+            throw new ServerException("its disk is nearly full");
         }
         final LogFiles files = new LogFiles(ctx.directory());
         if (own.log().condition() != Condition.EMPTY && Files.exists(files.archive())) {

@@ -7,10 +7,8 @@ import java.util.concurrent.TimeUnit;
  * restart, and its pause then delays few commands. Single-threaded.
  */
 public final class LightLoadSnapshots {
-    private static final long PERIOD_SECONDS = 5;
-    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(PERIOD_SECONDS);
-    private static final long MAX_BYTES_PER_SECOND = 256 << 10;
-    private static final long MAX_BYTES_PER_PERIOD = PERIOD_SECONDS * MAX_BYTES_PER_SECOND;
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_BYTES_PER_PERIOD = 5 * (256 << 10);
 
     private final long intervalBytes;
     private long periodStartNs;

@@ -65,6 +65,7 @@ public final class LogCopy implements AutoCloseable {
     private static final long COOL_DOWN_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long SNAPSHOT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SNAPSHOT_SPACING_NS = TimeUnit.MINUTES.toNanos(4);
     private static final long QUERY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long HANDSHAKE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -75,7 +76,7 @@ public final class LogCopy implements AutoCloseable {
     private final LogFiles files;
     private final LogCopySource source;
     private final ResourceStack opened = new ResourceStack();
-    private final LogCopyEvents events = new LogCopyEvents();
+    private final LogCopyEvents events = new LogCopyEvents(this::admitsSnapshot);
     private final String aeronDirectory;
     private final ClusterBackup backup;
     private final ErrorHandler errors = this::onError;
@@ -85,6 +86,7 @@ public final class LogCopy implements AutoCloseable {
     private long target = UNKNOWN;
     private long progressNs = System.nanoTime();
     private long checkedNs = progressNs;
+    private long nextSnapshotNs = progressNs;
 
     /**
      * What a copy holds. Positions are those of the replicated log.
@@ -135,6 +137,15 @@ public final class LogCopy implements AutoCloseable {
         }
         requireProgress();
         return workCount;
+    }
+
+    /** Each further snapshot would move the target of an incomplete copy, and takes space in a complete one. */
+    private boolean admitsSnapshot() {
+        if (isComplete() && System.nanoTime() - nextSnapshotNs >= 0) {
+            nextSnapshotNs = System.nanoTime() + SNAPSHOT_SPACING_NS;
+            return true;
+        }
+        return target == UNKNOWN;
     }
 
     /** Returns the member that last accepted this copy's request, even if it has failed since, or -1. */

@@ -5,6 +5,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.RecordingLog;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records the source member and the failures of a log copy. Confined to the copying thread. */
@@ -17,9 +18,14 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
 
     private static final String REFUSED = "AUTHENTICATION_REJECTED";
 
+    private final BooleanSupplier admitsSnapshot;
     private @Nullable ClusterMember source;
     private int refusals;
     private String lastFailure = "";
+
+    LogCopyEvents(final BooleanSupplier admitsSnapshot) {
+        this.admitsSnapshot = admitsSnapshot;
+    }
 
     @Override
     public void onBackupQuery() {}
@@ -39,6 +45,9 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
             final List<RecordingLog.Snapshot> snapshotsToRetrieve) {
         source = logSourceMember;
         refusals = 0;
+        if (!snapshotsToRetrieve.isEmpty() && !admitsSnapshot.getAsBoolean()) {
+            snapshotsToRetrieve.clear();
+        }
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Deletes from a member's archive what a restart does not need: old and unfinished snapshots, and the log before the
  * oldest retained snapshot. Not thread-safe.
  *
- * <p>Entries of deleted snapshots stay in Aeron's recording log until the next start, which invalidates them. The
+ * <p>Entries of deleted snapshots stay in Aeron's recording log until the next start, which may drop them. The
  * archive refuses to delete a recording that it is replaying.
  *
  * @param directory the archive directory.
@@ -113,8 +113,11 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
         for (final long id : surplus) {
             removed += succeeds(() -> archive.purgeRecording(id)) ? 1 : 0;
         }
-        final long start =
-                base > first && succeeds(() -> archive.purgeSegments(log.recordingId(), base)) ? base : log.start();
+        // Whoever is still copying an old snapshot needs the log after it next.
+        final boolean isInUse = removed < surplus.size() && shortfallBytes == 0;
+        final long start = base > first && !isInUse && succeeds(() -> archive.purgeSegments(log.recordingId(), base))
+                ? base
+                : log.start();
         return new Outcome(
                 start,
                 start - log.start(),

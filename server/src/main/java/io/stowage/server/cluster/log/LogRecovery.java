@@ -43,6 +43,9 @@ public final class LogRecovery {
     /** The longest single write of the archive, and so the most that a power cut can tear in a flushed log. */
     private static final long LONGEST_WRITE_BYTES = Archive.Configuration.fileIoMaxLength();
 
+    /** Aeron never removes deleted snapshots from its indexes. Beyond this many entries, recovery does. */
+    private static final int MAX_DELETED_RECORDINGS = 16;
+
     private final LogFiles files;
     private final @Nullable String aeronDirectory;
     private final ArchiveCatalog catalog;
@@ -191,11 +194,15 @@ public final class LogRecovery {
             final long next = i + 1 < terms.size() ? terms.get(i + 1).termBaseLogPosition : end;
             hasWrongEnd |= terms.get(i).logPosition != Aeron.NULL_VALUE && terms.get(i).logPosition != next;
         }
-        if (losesSnapshot || keptTerms.size() < terms.size() || hasWrongEnd) {
+        final boolean compacts = snapshots.size() - keptSnapshots.size() > MAX_DELETED_RECORDINGS;
+        if (compacts || losesSnapshot || keptTerms.size() < terms.size() || hasWrongEnd) {
             rewrite(keptTerms, keptSnapshots);
         }
         catalog.stop(log, end);
         catalog.stopOpenRecordings();
+        if (compacts) {
+            new ArchiveCatalog(files.archive()).compact();
+        }
         if (!wasFlushed) {
             DurableFiles.forceTree(files.archive());
         }

@@ -173,7 +173,7 @@ public final class LogRetention implements AutoCloseable {
                 RecordingLog recordings = new RecordingLog(clusterDirectory, false)) {
             final LogPurge.Outcome outcome = purge.run(own, recordings, neededPosition, shortfallBytes, isStarting);
             disk.onSnapshot(outcome.snapshotBytes());
-            if (outcome.removedBytes() > 0 || outcome.removedSnapshots() > 0) {
+            if (outcome.removedBytes() > 0) {
                 LOGGER.info(
                         "{} bytes of the replicated log and {} parts of old snapshots were removed; the log now begins at"
                                 + " position {}",

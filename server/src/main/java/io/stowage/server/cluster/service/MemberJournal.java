@@ -282,6 +282,9 @@ public final class MemberJournal implements AutoCloseable {
      */
     int work(final long nowNs) {
         final int workCount = commit();
+        if (appender != null && !storage.snapshotRequests.isEmpty()) {
+            storage.snapshotRequests.remove().complete(engine);
+        }
         if (nowNs - nextSpaceCheckNs >= 0) {
             nextSpaceCheckNs = nowNs + SPACE_CHECK_INTERVAL_NS;
             final String damage = storage.journalDamage.get();

@@ -1,11 +1,14 @@
 package io.stowage.server.cluster.service;
 
 import io.aeron.cluster.service.Cluster;
+import io.stowage.server.cluster.log.SnapshotCost;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A member's role, leader and log positions, published by the service thread for other threads to read. */
 public final class MemberProgress {
     public static final int NO_LEADER = -1;
+
+    public final SnapshotCost snapshotCost = new SnapshotCost();
 
     private volatile Cluster.Role role = Cluster.Role.FOLLOWER;
     private volatile long roleSinceNs;
@@ -14,7 +17,6 @@ public final class MemberProgress {
     private final AtomicLong position = new AtomicLong();
     private final AtomicLong commands = new AtomicLong();
     private final AtomicLong logPosition = new AtomicLong();
-    private volatile long firstLogPosition;
 
     public Cluster.Role role() {
         return role;
@@ -63,19 +65,6 @@ public final class MemberProgress {
     }
 
     void logPosition(final long value) {
-        logPosition.setRelease(value);
-    }
-
-    /**
-     * Returns the replicated log position of the snapshot that this member loaded when it last joined the cluster, or 0
-     * if there was none.
-     */
-    public long firstLogPosition() {
-        return firstLogPosition;
-    }
-
-    void firstLogPosition(final long value) {
-        firstLogPosition = value;
         logPosition.setRelease(value);
     }
 

@@ -188,7 +188,8 @@ public final class StowageService implements ClusteredService {
                     raiseChunkIds();
                 }
             }
-            progress.firstLogPosition(started.logPosition());
+            progress.logPosition(started.logPosition());
+            host.status().storage.snapshotPosition.set(started.logPosition());
             progress.applied(engine.position(), engine.commands());
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
@@ -342,8 +343,10 @@ public final class StowageService implements ClusteredService {
         isBusy = true;
         try {
             journal.commit();
+            final long beganNs = System.nanoTime();
+            host.status().storage.snapshotPosition.set(cluster().logPosition());
             MemberSnapshots.record(snapshotPublication, cluster().idleStrategy(), engine, sessions);
-
+            progress.snapshotCost.onSnapshot(System.nanoTime() - beganNs);
         } finally {
             isBusy = false;
         }
@@ -609,7 +612,8 @@ public final class StowageService implements ClusteredService {
         final long timestampMs =
                 engine.level() >= FeatureLevel.V0_2 ? timestamp : Math.max(engine.timestampMs(), timestamp);
         final long position = LogPosition.after(engine.position(), length);
-        meter.begin(System.nanoTime());
+        final long beganNs = System.nanoTime();
+        meter.begin(beganNs);
         journal.append(position, timestampMs, sessionId, buffer, offset, length);
         meter.journaled();
         recorder.apply(
@@ -620,7 +624,7 @@ public final class StowageService implements ClusteredService {
                 offset,
                 length,
                 replies().isLeading() ? replies() : ReplySink.NONE);
-        meter.applied(1, 1, position);
+        progress.snapshotCost.onEntry(beganNs, meter.applied(1, 1, position));
         coordinator().onApplied(cluster().logPosition(), buffer, offset, length);
         progress.applied(position, engine.commands());
     }

@@ -10,7 +10,6 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.engine.Engine;
 import io.stowage.server.HostFailedException;
 import io.stowage.server.ServerException;
@@ -31,7 +30,6 @@ import io.stowage.server.cluster.leadership.LogProgress;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.leadership.MemberCore;
 import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
-import io.stowage.server.cluster.log.LightLoadSnapshots;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.log.Scrubber;
@@ -64,6 +62,7 @@ import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.lifecycle.VitalThreads;
+import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.server.snapshot.StorageStatus;
 import java.io.File;
@@ -72,7 +71,6 @@ import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -156,6 +154,7 @@ public final class MemberAssembly implements AutoCloseable {
         this.datagramListener = openDatagramListener(names);
         host.keep(gate);
         failure.leavesWhen(() -> !core.isActive());
+        gate.queryMembers();
         host.supervise(this::progress, this::isBusy, this::onFailure);
         final LogProgress log = new LogProgress(ctx.tickIntervalMs());
         final BooleanSupplier ticks = () -> isLeader() && memberProgress.position() > 0;
@@ -166,6 +165,7 @@ public final class MemberAssembly implements AutoCloseable {
         if (ctx.isJournalOn()) {
             // A suspended journal has no files, and so nothing to take a snapshot of.
             host.scheduleSnapshots(
+                    progress -> SnapshotMaker.copy(ctx.directory(), status.storage, progress),
                     () -> JournalRetention.hasJournal(ctx.directory()) ? memberProgress.position() : 0,
                     fault -> errors.onError(new DiskFaults(ctx.directory()).failure(fault)));
         }
@@ -226,22 +226,14 @@ public final class MemberAssembly implements AutoCloseable {
                     .start();
             opened.keep(moves.start());
             opened.keep(retention.start());
-            final LightLoadSnapshots lightLoad =
-                    new LightLoadSnapshots(ctx.log().earlySnapshotBytes(), System.nanoTime());
-            final LongPredicate isDue =
-                    grownBytes -> lightLoad.isDue(System.nanoTime(), memberProgress.logPosition(), grownBytes)
-                            || retention.wantsSnapshot()
-                            || (grownBytes >= ctx.log().segmentBytes() / 2 && isAnyDiskNearlyFull());
             opened.keep(new ClusterSnapshotSchedule(
-                    ctx.snapshots().isOn() ? ctx.snapshots().intervalBytes() : Long.MAX_VALUE,
-                    host.disk(),
-                    grownBytes -> storage().wantsSnapshot.getAndSet(false)
-                            || (ctx.snapshots().isOn() && isDue.test(grownBytes)),
+                    ctx,
+                    host,
+                    memberProgress.snapshotCost,
+                    retention,
+                    () -> statuses.current(System.nanoTime()),
                     memberProgress::logPosition,
-                    memberProgress::firstLogPosition,
-                    core::snapshotCount,
-                    MemberAssembly.this::takeSnapshot,
-                    errors));
+                    MemberAssembly.this::takeSnapshot));
             opened.keep(new Scrubber(
                     new LogFiles(ctx.directory()), host, archive.context().aeron(), failure::stop));
             opened.keep(StatusExchange.start(ctx, host, statuses, core::hasLeader, memberProgress::logPosition));
@@ -458,14 +450,6 @@ public final class MemberAssembly implements AutoCloseable {
         if (core.isActive() || failure.cause() != null) {
             end();
         }
-    }
-
-    /**
-     * Returns whether any member, including this one, has recently reported a nearly full disk. The leader checks this,
-     * because only it can trigger the snapshot that lets a follower delete its log.
-     */
-    private boolean isAnyDiskNearlyFull() {
-        return statuses.current(System.nanoTime()).stream().anyMatch(MemberStatus::isDiskNearlyFull);
     }
 
     private void onFailure(final HostFailedException why) {

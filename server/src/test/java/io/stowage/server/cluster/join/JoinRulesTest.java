@@ -13,6 +13,7 @@ import io.stowage.server.cluster.join.JoinRules.Fetch;
 import io.stowage.server.cluster.join.JoinRules.Join;
 import io.stowage.server.cluster.join.JoinRules.Wait;
 import io.stowage.server.cluster.join.PeerState.Activity;
+import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.snapshot.StorageStatus;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,22 @@ class JoinRulesTest {
     private static final ClusterIdentity OURS = new ClusterIdentity(CLUSTER, 7, 11);
     private static final ClusterIdentity BEFORE_RESTORE = new ClusterIdentity(CLUSTER, 0, 5);
     private static final ClusterIdentity OTHER = new ClusterIdentity(new UUID(3, 4), 0, 5);
+
+    @Test
+    void shouldCompareItsLogOnlyWithTheSnapshotOfItsOwnLeader() {
+        final ClusterIdentity ours = new ClusterIdentity(new UUID(1, 1), 0, 0);
+        final ClusterIdentity theirs = new ClusterIdentity(new UUID(2, 2), 0, 0);
+        final PeerState own =
+                new PeerState(0, ours, LogState.Condition.INTACT, PeerState.Activity.WAITING, 1, 100, 1, 0, 0);
+        final List<PeerState> peers = List.of(
+                new PeerState(1, ours, LogState.Condition.INTACT, PeerState.Activity.LEADING, 1, 300, 1, 0, 0),
+                new PeerState(2, ours, LogState.Condition.INTACT, PeerState.Activity.FOLLOWING, 1, 900, 1, 0, 0),
+                new PeerState(3, theirs, LogState.Condition.INTACT, PeerState.Activity.LEADING, 1, 900, 1, 0, 0));
+        final JoinRules rules = new JoinRules(5, own, peers, peers, Map.of());
+
+        assertThat(rules.trailsSnapshotBy(199)).isTrue();
+        assertThat(rules.trailsSnapshotBy(200)).isFalse();
+    }
 
     @Test
     void shouldLeaveForRepairInTurnAndOnlyIfAMajorityCanSupplyTheState() {
