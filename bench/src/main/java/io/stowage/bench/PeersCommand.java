@@ -67,6 +67,9 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
     @Option(names = "--member-option", description = "Additional JVM option for Stowage's members. Repeatable.")
     private List<String> memberOptions = new ArrayList<>();
 
+    @Option(names = "--launcher", description = "The stowage command of another build, to run the members with.")
+    private @Nullable String launcher;
+
     @Override
     PeersReport measure(final PrintStream progress) {
         final ProductionOptions options = new ProductionOptions(
@@ -76,7 +79,8 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
                 Objects.requireNonNullElse(seconds, quick ? 1 : 8),
                 Objects.requireNonNullElse(freezes, quick ? 1 : 3),
                 settings,
-                memberOptions);
+                memberOptions,
+                launcher);
         // The standalone server runs in this JVM, so it goes first, before other transports affect its compiled code.
         final HeadlineReport standalone = only == Comparison.CLUSTER
                 ? null

@@ -21,7 +21,7 @@ class PeersCommandTest {
             Map.of(Figure.MEDIAN, 2.0, Figure.CLIENTS, 1_000.0),
             new ProductionReport.Setup("batch", false, true, "3.4"),
             List.of(),
-            new ProductionOptions(Set.of(), true, 0, 1, 1, List.of(), List.of()),
+            new ProductionOptions(Set.of(), true, 0, 1, 1, List.of(), List.of(), null),
             Machine.now());
 
     @Test

@@ -19,12 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  * An etcd cluster with default settings on loopback, with one process per member. Single-threaded, except for
  * {@link #close}.
  */
-public final class EtcdCluster implements AutoCloseable {
+public final class EtcdCluster implements Members, AutoCloseable {
     /** etcd's default election timeout. Each follower waits between one and two times this long. */
     static final long ELECTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -48,9 +49,10 @@ public final class EtcdCluster implements AutoCloseable {
     private final int members;
     private final int firstPort;
     private final String token = UUID.randomUUID().toString();
-    private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
+    private final Map<Integer, Process> processes = new ConcurrentSkipListMap<>();
     private final @Nullable TlsFiles tls;
     private final HttpClient http;
+    private String initialState = "new";
 
     /**
      * Chooses the ports without starting any member.
@@ -104,7 +106,33 @@ public final class EtcdCluster implements AutoCloseable {
         return writtenNs.join() - killedNs;
     }
 
-    /** Returns the members' processes. */
+    /** etcd accepts an empty member only after it was removed and added again. */
+    @Override
+    public void wipe(final int member) {
+        IoUtil.delete(directory.resolve(name(member)).toFile(), false);
+        for (final JsonNode each : changeMembers("list", "{}").path("members")) {
+            if (each.path("name").asString("").equals(name(member))) {
+                changeMembers("remove", "{\"ID\":" + each.path("ID") + "}");
+            }
+        }
+        changeMembers("add", "{\"peerURLs\":[\"" + peerUrl(member) + "\"]}");
+        initialState = "existing";
+    }
+
+    private JsonNode changeMembers(final String action, final String body) {
+        final int running = process(0).isAlive() ? 0 : 1;
+        return JSON.readTree(post(running, "/v3/cluster/member/" + action, body)
+                .join()
+                .orElseThrow(() -> new BenchException("etcd refused 'member " + action + "'")));
+    }
+
+    @Override
+    public boolean isCaughtUp(final int member) {
+        final long committed = status(leader()).path("raftIndex").asLong(Long.MAX_VALUE);
+        return status(member).path("raftIndex").asLong(0) >= committed;
+    }
+
+    @Override
     public List<Process> processes() {
         return List.copyOf(processes.values());
     }
@@ -140,6 +168,7 @@ public final class EtcdCluster implements AutoCloseable {
     }
 
     /** Returns the index of the member that leads now. May be called from any thread, and under load. */
+    @Override
     public int leader() {
         return IntStream.range(0, members)
                 .filter(member -> isLeader(status(member)))
@@ -184,7 +213,8 @@ public final class EtcdCluster implements AutoCloseable {
                         : Optional.empty());
     }
 
-    private void start(final int member) {
+    @Override
+    public void start(final int member) {
         final ProcessBuilder builder = new ProcessBuilder(
                         program.toString(),
                         "--name=" + name(member),
@@ -194,6 +224,7 @@ public final class EtcdCluster implements AutoCloseable {
                         "--listen-peer-urls=" + peerUrl(member),
                         "--initial-advertise-peer-urls=" + peerUrl(member),
                         "--initial-cluster-token=" + token,
+                        "--initial-cluster-state=" + initialState,
                         "--initial-cluster="
                                 + IntStream.range(0, members)
                                         .mapToObj(each -> name(each) + '=' + peerUrl(each))

@@ -24,9 +24,18 @@ public final class Processes {
 
     /** Returns the resident set size, which includes mapped files and shared memory. */
     public static long residentBytes(final Process process) {
-        try (Stream<String> lines = Files.lines(Path.of("/proc/" + process.pid(), "status"))) {
+        return memoryBytes(process, "status", "VmRSS:");
+    }
+
+    /** Returns the proportional set size (PSS), which divides each page among its mappings. */
+    public static long proportionalBytes(final Process process) {
+        return memoryBytes(process, "smaps_rollup", "Pss:");
+    }
+
+    private static long memoryBytes(final Process process, final String file, final String field) {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/" + process.pid(), file))) {
             final String resident =
-                    lines.filter(line -> line.startsWith("VmRSS:")).findFirst().orElseThrow(() -> exited(process));
+                    lines.filter(line -> line.startsWith(field)).findFirst().orElseThrow(() -> exited(process));
             return Long.parseLong(resident.replaceAll("\\D", "")) << 10;
         } catch (final IOException e) {
             throw new BenchException("cannot read the server's memory use: " + e.getMessage(), e);

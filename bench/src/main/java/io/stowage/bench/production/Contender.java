@@ -1,6 +1,7 @@
 package io.stowage.bench.production;
 
-import java.util.List;
+import io.stowage.bench.cluster.Members;
+import java.util.function.LongPredicate;
 
 /** A three-member cluster with its clients. Every method throws if the cluster refuses or loses a write. */
 interface Contender extends AutoCloseable {
@@ -22,7 +23,7 @@ interface Contender extends AutoCloseable {
     /** Starts all members, and waits until each is ready. */
     void start();
 
-    List<Process> processes();
+    Members members();
 
     /** Starts {@link #CHUNKS} periodic keepalives, four on each connection, and waits until all are acknowledged. */
     void startKeepAlives();
@@ -32,7 +33,11 @@ interface Contender extends AutoCloseable {
     Writer connect();
 
     /** Keeps {@code depth} writes in flight, checks that the cluster has stored them all, and returns their rate per second. */
-    double pipeline(int depth, long durationNs);
+    double pipeline(int depth, LongPredicate sendsAtNs, Runnable onReply);
+
+    default double pipeline(final int depth, final long durationNs) {
+        return pipeline(depth, elapsedNs -> elapsedNs < durationNs, () -> {});
+    }
 
     @Override
     void close();

@@ -8,6 +8,7 @@ import io.etcd.jetcd.support.Observers;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.stowage.bench.cluster.EtcdCluster;
+import io.stowage.bench.cluster.Members;
 import io.stowage.bench.daemons.Daemons;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.SelfSigned;
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import javax.net.ssl.SSLException;
 import org.agrona.CloseHelper;
 
@@ -66,8 +68,8 @@ final class EtcdContender implements Contender {
     }
 
     @Override
-    public List<Process> processes() {
-        return cluster.processes();
+    public Members members() {
+        return cluster;
     }
 
     @Override
@@ -115,7 +117,7 @@ final class EtcdContender implements Contender {
     }
 
     @Override
-    public double pipeline(final int depth, final long durationNs) {
+    public double pipeline(final int depth, final LongPredicate sendsAtNs, final Runnable onReply) {
         final List<Client> clients = new ArrayList<>();
         try {
             while (clients.size() * DEPTH_PER_CONNECTION < depth) {
@@ -126,12 +128,13 @@ final class EtcdContender implements Contender {
             final Semaphore window = new Semaphore(depth);
             final long begunNs = System.nanoTime();
             int sent = 0;
-            for (; System.nanoTime() - begunNs < durationNs; sent++) {
+            for (; sendsAtNs.test(System.nanoTime() - begunNs); sent++) {
                 window.acquireUninterruptibly();
                 final var _ = clients.get(sent % clients.size())
                         .getKVClient()
                         .put(KEY, bytes(sent))
                         .orTimeout(Wait.TIMEOUT_NS, TimeUnit.NANOSECONDS)
+                        .thenRun(onReply)
                         .whenComplete((_, _) -> window.release());
             }
             window.acquireUninterruptibly(depth);

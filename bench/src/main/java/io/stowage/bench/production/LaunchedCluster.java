@@ -1,5 +1,6 @@
 package io.stowage.bench.production;
 
+import io.stowage.bench.cluster.Members;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.Checkout;
 import io.stowage.bench.harness.Child;
@@ -24,7 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Three members on loopback, created by {@code stowage init --tls} and run by {@code stowage serve}. */
-final class LaunchedCluster implements AutoCloseable {
+final class LaunchedCluster implements Members, AutoCloseable {
     private static final int PORTS_PER_MEMBER = 10;
 
     /** Long enough for the launcher to build the command first. */
@@ -42,28 +43,27 @@ final class LaunchedCluster implements AutoCloseable {
     /** The launcher begins to create its class cache 15 s after a server has started. */
     private static final long CACHE_DELAY_NS = TimeUnit.SECONDS.toNanos(20);
 
-    private final Path root = Optional.ofNullable(Checkout.root())
-            .orElseThrow(() -> new BenchException("this benchmark needs a source checkout"));
+    private final Path launcher;
     private final int firstPort = Ports.consecutive(PORTS_PER_MEMBER * Contender.MEMBERS);
-    private final List<Process> processes = new CopyOnWriteArrayList<>();
+    private final Map<Integer, Process> processes = new ConcurrentSkipListMap<>();
     private final Map<String, String> effective = new HashMap<>();
     private final Path directory;
     private final List<String> settings;
     private final List<String> jvmOptions;
 
     /** Creates the cluster's files without starting it. */
-    LaunchedCluster(final Path directory, final List<String> settings, final List<String> jvmOptions) {
+    LaunchedCluster(final Path directory, final List<String> settings, final ProductionOptions options) {
+        launcher = Optional.ofNullable(options.launcher())
+                .map(Path::of)
+                .or(() -> Optional.ofNullable(Checkout.root()).map(root -> root.resolve("stowage")))
+                .orElseThrow(() -> new BenchException("this benchmark needs a source checkout, or --launcher"))
+                .toAbsolutePath();
         this.directory = directory.toAbsolutePath();
         this.settings = settings;
-        this.jvmOptions = jvmOptions;
+        this.jvmOptions = options.memberOptions();
         Child.run(
                 COMMAND_SECONDS,
-                List.of(
-                        root.resolve("stowage").toString(),
-                        "init",
-                        "--tls",
-                        "--dir=" + this.directory,
-                        "--members=" + members()));
+                List.of(launcher.toString(), "init", "--tls", "--dir=" + this.directory, "--members=" + members()));
         new JsonMapper()
                 .readTree(Child.run(COMMAND_SECONDS, command(0, "config", "show", "--effective", "--json")))
                 .forEach(row -> effective.put(
@@ -97,15 +97,14 @@ final class LaunchedCluster implements AutoCloseable {
     }
 
     void start() {
-        processes.clear();
         IntStream.range(0, Contender.MEMBERS).forEach(this::start);
         awaitReady();
     }
 
     void awaitReady() {
         IntStream.range(0, Contender.MEMBERS)
-                .forEach(member -> Wait.until(
-                        "member " + member + " to be ready; see " + log(member), () -> get(member, "/readyz") != null));
+                .forEach(member ->
+                        Wait.until("member " + member + " to be ready; see " + log(member), () -> isCaughtUp(member)));
     }
 
     /** Runs one member until the launcher has created its class cache, which it would otherwise do during a measurement. */
@@ -114,7 +113,7 @@ final class LaunchedCluster implements AutoCloseable {
         Wait.until("a member to start", () -> get(0, "/version") != null);
         if (!usesClassCache()) {
             Wait.sleep(CACHE_DELAY_NS);
-            final Path work = root.resolve("tools/target/server.making");
+            final Path work = launcher.resolveSibling("tools/target/server.making");
             Wait.until(
                     "the launcher's class cache; remove " + work + ", or set STOWAGE_CACHE=off",
                     () -> !Files.exists(work));
@@ -122,18 +121,42 @@ final class LaunchedCluster implements AutoCloseable {
     }
 
     boolean usesClassCache() {
-        return processes.getFirst().info().commandLine().orElse("").contains("-XX:AOTCache=");
+        return processes().getFirst().info().commandLine().orElse("").contains("-XX:AOTCache=");
     }
 
-    List<Process> processes() {
-        return List.copyOf(processes);
+    @Override
+    public List<Process> processes() {
+        return List.copyOf(processes.values());
+    }
+
+    @Override
+    public void wipe(final int member) {
+        List.of("cluster", "archive", "journal", "snapshots")
+                .forEach(part -> IoUtil.delete(home(member).resolve(part).toFile(), false));
+    }
+
+    @Override
+    public boolean isCaughtUp(final int member) {
+        return get(member, "/readyz") != null;
+    }
+
+    @Override
+    public int leader() {
+        return IntStream.range(0, Contender.MEMBERS)
+                .filter(member -> String.valueOf(get(member, "/metrics")).contains("\nstowage_leader 1"))
+                .findFirst()
+                .orElseThrow(() -> new BenchException("the cluster has no leader"));
+    }
+
+    File recordingLog() {
+        return home(leader()).resolve("cluster/recording.log").toFile();
     }
 
     /** Returns a page of a member's admin listener, or null if it is unavailable. Throws if any member has exited. */
     @Nullable
     String get(final int member, final String path) {
         for (int each = 0; each < processes.size(); each++) {
-            if (!processes.get(each).isAlive()) {
+            if (!processes().get(each).isAlive()) {
                 throw new BenchException(
                         "member " + each + " has exited; " + log(each) + " ends with: " + Child.last(log(each)));
             }
@@ -153,28 +176,28 @@ final class LaunchedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        Processes.kill(processes);
+        Processes.kill(processes());
         for (int member = 0; member < Contender.MEMBERS; member++) {
             IoUtil.delete(new File(MediaContext.defaultAeronDirectoryName(home(member))), true);
         }
     }
 
-    private void start(final int member) {
+    @Override
+    public void start(final int member) {
         final ProcessBuilder builder = new ProcessBuilder(command(member, "serve"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log(member).toFile()));
         builder.environment().put("STOWAGE_BUILD", "off");
         builder.environment().put("STOWAGE_OPTS", String.join(" ", jvmOptions));
         try {
-            processes.add(builder.start());
+            processes.put(member, builder.start());
         } catch (final IOException e) {
             throw new BenchException("cannot start a member: " + e.getMessage(), e);
         }
     }
 
     private List<String> command(final int member, final String... words) {
-        final List<String> command =
-                new ArrayList<>(List.of(root.resolve("stowage").toString()));
+        final List<String> command = new ArrayList<>(List.of(launcher.toString()));
         Collections.addAll(command, words);
         command.add("--dir=" + home(member));
         settings.forEach(setting -> Collections.addAll(command, "-D", setting));

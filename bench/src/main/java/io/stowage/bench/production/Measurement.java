@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** The steps that both systems go through, in the same order and for the same times. */
@@ -26,6 +27,7 @@ final class Measurement {
     private final long warmUpNs;
     private final long durationNs;
     private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+    private long readyNs;
 
     Measurement(final Contender system, final ProductionOptions options, final Consumer<String> progress) {
         this.system = system;
@@ -44,12 +46,21 @@ final class Measurement {
 
         system.startKeepAlives();
         if (parts.contains(Part.IDLE)) {
-            idle(Figure.NEW_MEMBER_CPU);
-            memory(Figure.IDLE_MEMORY);
+            idle(Figure.NEW_MEMBER_CPU, warmUpNs / 3, durationNs);
+            memory(Figure.IDLE_MEMORY, Processes::residentBytes);
+            memory(Figure.IDLE_PSS, Processes::proportionalBytes);
         }
         if (parts.contains(Part.RESTART)) {
             restart(Figure.RESTART);
             system.startKeepAlives();
+        }
+        final Recovery recovery = new Recovery(system, warmUpNs, durationNs / 8, this::put);
+        if (parts.contains(Part.SETTLED)) {
+            final long minuteNs = 60 * recovery.secondNs();
+            idle(Figure.SETTLED_CPU, readyNs + minuteNs - System.nanoTime(), minuteNs);
+        }
+        if (parts.contains(Part.RECONNECT)) {
+            recovery.firstGrant(Figure.RECONNECT_GRANT);
         }
         if (parts.contains(Part.PIPELINED)) {
             pipeline();
@@ -65,26 +76,53 @@ final class Measurement {
         final boolean wasLoaded =
                 Stream.of(Figure.PIPELINED, Figure.CLIENTS, Figure.MEDIAN).anyMatch(figures::containsKey);
         if (wasLoaded) {
-            memory(Figure.LOADED_MEMORY);
+            memory(Figure.LOADED_MEMORY, Processes::residentBytes);
+            memory(Figure.LOADED_PSS, Processes::proportionalBytes);
         }
         if (parts.contains(Part.IDLE)) {
-            idle(Figure.KEEPALIVE_CPU);
+            idle(Figure.KEEPALIVE_CPU, warmUpNs / 3, durationNs);
             system.stopKeepAlives();
-            idle(Figure.IDLE_CPU);
+            idle(Figure.IDLE_CPU, warmUpNs / 3, durationNs);
         }
         figures.putAll(afterLoads.get());
         if (wasLoaded && parts.contains(Part.RESTART)) {
             restart(Figure.LOADED_RESTART);
         }
+        for (final Part part : parts.stream().sorted().toList()) {
+            if (part.compareTo(Part.CRASH) >= 0) {
+                system.stopKeepAlives();
+                system.startKeepAlives();
+                underLoad(part, recovery);
+            }
+        }
         return figures;
+    }
+
+    private void underLoad(final Part part, final Recovery recovery) {
+        if (part == Part.CRASH) {
+            recovery.crash();
+        } else if (part == Part.FOLLOWER) {
+            recovery.catchUp(Figure.CATCH_UP, Figure.CATCH_UP_SHARE);
+        } else if (part == Part.WIPED) {
+            recovery.catchUp(Figure.WIPED_CATCH_UP, Figure.WIPED_SHARE);
+        } else if (system instanceof StowageContender stowage) {
+            if (part == Part.LARGE) {
+                stowage.enlarge();
+            }
+            recovery.pauses(part == Part.LARGE ? Figure.LARGE_PAUSES : Figure.PAUSES, stowage.cluster.recordingLog());
+        }
+    }
+
+    private List<Process> processes() {
+        return system.members().processes();
     }
 
     private void start(final Figure figure) {
         final long begunNs = System.nanoTime();
         system.start();
+        readyNs = System.nanoTime();
         put(figure, (System.nanoTime() - begunNs) / 1e9);
-        progress.accept(
-                "processes " + system.processes().stream().map(Process::pid).toList());
+        progress.accept("processes " + processes().stream().map(Process::pid).toList());
     }
 
     private void restart(final Figure figure) {
@@ -92,7 +130,7 @@ final class Measurement {
         final long value = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
         try (Contender.Writer writer = system.connect()) {
             writer.write(value);
-            Processes.kill(system.processes());
+            Processes.kill(processes());
         }
         start(figure);
         try (Contender.Writer reader = system.connect()) {
@@ -102,29 +140,20 @@ final class Measurement {
         }
     }
 
-    private void idle(final Figure figure) {
-        Wait.sleep(warmUpNs / 3);
+    private void idle(final Figure figure, final long delayNs, final long periodNs) {
+        Wait.sleep(delayNs);
         final long begunNs = System.nanoTime();
         final double before = cpuSeconds();
-        Wait.sleep(durationNs);
+        Wait.sleep(periodNs);
         put(figure, 100 * (cpuSeconds() - before) * 1e9 / (System.nanoTime() - begunNs));
     }
 
     private double cpuSeconds() {
-        return system.processes().stream()
-                .mapToDouble(Processes::cpuSeconds)
-                .average()
-                .orElseThrow();
+        return processes().stream().mapToDouble(Processes::cpuSeconds).average().orElseThrow();
     }
 
-    private void memory(final Figure figure) {
-        put(
-                figure,
-                system.processes().stream()
-                                .mapToDouble(Processes::residentBytes)
-                                .max()
-                                .orElseThrow()
-                        / (1 << 20));
+    private void memory(final Figure figure, final ToDoubleFunction<Process> bytes) {
+        put(figure, processes().stream().mapToDouble(bytes).max().orElseThrow() / (1 << 20));
     }
 
     private Sample block(final int clients) {

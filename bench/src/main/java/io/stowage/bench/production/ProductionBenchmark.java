@@ -142,7 +142,7 @@ public final class ProductionBenchmark {
     }
 
     private LaunchedCluster create(final String name, final List<String> settings) {
-        final LaunchedCluster cluster = new LaunchedCluster(directory.resolve(name), settings, options.memberOptions());
+        final LaunchedCluster cluster = new LaunchedCluster(directory.resolve(name), settings, options);
         running = cluster;
         return cluster;
     }

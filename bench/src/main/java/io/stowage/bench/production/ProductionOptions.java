@@ -3,6 +3,7 @@ package io.stowage.bench.production;
 import io.stowage.bench.harness.Bounds;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a run.
@@ -11,6 +12,7 @@ import java.util.Set;
  * @param seconds the measured time of each load and idle period. Each pipeline depth gets half of it.
  * @param settings additional {@code key=value} settings of Stowage's members.
  * @param memberOptions additional JVM options of Stowage's members.
+ * @param launcher the {@code stowage} command that runs the members, or null for this checkout's.
  */
 public record ProductionOptions(
         Set<Part> rows,
@@ -19,7 +21,8 @@ public record ProductionOptions(
         int seconds,
         int freezes,
         List<String> settings,
-        List<String> memberOptions) {
+        List<String> memberOptions,
+        @Nullable String launcher) {
     /** A group of rows that can be selected. The first start is always measured. */
     public enum Part {
         /** CPU and memory without load. */
@@ -35,7 +38,21 @@ public record ProductionOptions(
         /** The outage of each kind of client when the leader is frozen. */
         FREEZE,
         /** The pipelined throughput without encryption between the members. */
-        ENCRYPTION
+        ENCRYPTION,
+        /** The first write after a restart, while the chunks reconnect. */
+        RECONNECT,
+        /** Idle CPU in the second minute after a start. */
+        SETTLED,
+        /** The first write after all members were killed under load. */
+        CRASH,
+        /** The catch-up of a restarted follower under load. */
+        FOLLOWER,
+        /** The same with an empty data directory. */
+        WIPED,
+        /** The share of time in snapshot pauses. */
+        PAUSES,
+        /** The same with 10,000 chunks. */
+        LARGE
     }
 
     /** Checks the ranges. */

@@ -45,6 +45,12 @@ public record ProductionReport(
                 2);
         ratio(out, "idle memory / MiB", Figure.IDLE_MEMORY, 1.0, Relation.AT_MOST, 250);
         ratio(out, "restart / first start", Figure.RESTART, stowage.get(Figure.FIRST_START), Relation.AT_MOST, 1.5);
+        ratio(out, "second minute / etcd", Figure.SETTLED_CPU, etcd.get(Figure.SETTLED_CPU), Relation.AT_MOST, 2);
+        final Double restart = stowage.get(Figure.RESTART);
+        ratio(out, "first write / restart", Figure.RECONNECT_GRANT, restart, Relation.AT_MOST, 1.5);
+        ratio(out, "first write after load / restart", Figure.CRASH_GRANT, restart, Relation.AT_MOST, 3);
+        ratio(out, "catch-up / restart", Figure.CATCH_UP, restart, Relation.AT_MOST, 6);
+        ratio(out, "wiped catch-up / restart", Figure.WIPED_CATCH_UP, restart, Relation.AT_MOST, 6);
         final Double aeron = stowage.get(Figure.OUTAGE_AERON);
         ratio(out, "outage, TLS client / Aeron", Figure.OUTAGE_TLS, aeron, Relation.AT_MOST, 1.2);
         ratio(out, "outage, TLS chunk / Aeron", Figure.OUTAGE_TLS_CHUNK, aeron, Relation.AT_MOST, 1.2);

@@ -11,6 +11,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.wire.Templates;
+import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -22,17 +23,22 @@ final class ReservationPipeline implements FrameHandler {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ReserveForAllocationReplyDecoder reply = new ReserveForAllocationReplyDecoder();
     private final Grants grants = new Grants(1);
+    private final Runnable onReply;
     private long granted;
 
-    private ReservationPipeline() {}
+    private ReservationPipeline(final Runnable onReply) {
+        this.onReply = onReply;
+    }
 
-    static Sample run(final SessionContext context, final int depth, final long durationNs) {
-        final ReservationPipeline replies = new ReservationPipeline();
+    static Sample run(
+            final SessionContext context, final int depth, final LongPredicate sendsAtNs, final Runnable onReply) {
+        final ReservationPipeline replies = new ReservationPipeline(onReply);
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1 << 10]);
         try (StowageClient session = StowageClient.connect(context)) {
             final Frames frames = new Frames(session.identity());
             final long begunNs = System.nanoTime();
             long sent = 0;
+            long sendingNs = begunNs;
             boolean isSending = true;
             while (isSending || replies.granted < sent) {
                 while (isSending
@@ -44,8 +50,9 @@ final class ReservationPipeline implements FrameHandler {
                 if (session.state() != StowageClient.State.OPEN) {
                     throw new BenchException("the extent manager's session ended: " + session.lossText());
                 }
-                isSending = System.nanoTime() - begunNs < durationNs;
-                Wait.requireInTime("the last reservations", begunNs + durationNs);
+                sendingNs = isSending ? System.nanoTime() : sendingNs;
+                isSending &= sendsAtNs.test(sendingNs - begunNs);
+                Wait.requireInTime("the last reservations", sendingNs);
             }
             return new Sample(Sample.histogram(), sent, System.nanoTime() - begunNs);
         }
@@ -68,6 +75,7 @@ final class ReservationPipeline implements FrameHandler {
             grants.takeSegment();
         }
         granted++;
+        onReply.run();
         return true;
     }
 }

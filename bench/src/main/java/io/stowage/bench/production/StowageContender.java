@@ -1,9 +1,15 @@
 package io.stowage.bench.production;
 
+import io.stowage.bench.cluster.Members;
 import io.stowage.bench.daemons.Daemons;
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Grants;
 import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.load.ReportingManagers;
 import io.stowage.bench.load.Sample;
+import io.stowage.bench.load.SessionCommander;
+import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ReservationRow;
@@ -11,9 +17,10 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
 import java.io.Writer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import org.agrona.CloseHelper;
 
 /** Stowage's cluster with SDK clients, which use TLS and client certificates. */
@@ -21,11 +28,11 @@ final class StowageContender implements Contender {
     /** The setting that blocking clients write. It has no effect while no chunk fails. */
     static final ConfigKey SETTING = ConfigKey.MASS_FAILURE_HOLD_MS;
 
-    private final LaunchedCluster cluster;
+    final LaunchedCluster cluster;
     private CompletableFuture<?> keepAlives = CompletableFuture.completedFuture(null);
     private volatile boolean sendsKeepAlives;
     private int incarnation;
-    private int extentManager;
+    private volatile int usedIds;
 
     StowageContender(final LaunchedCluster cluster) {
         this.cluster = cluster;
@@ -37,8 +44,8 @@ final class StowageContender implements Contender {
     }
 
     @Override
-    public List<Process> processes() {
-        return cluster.processes();
+    public Members members() {
+        return cluster;
     }
 
     @Override
@@ -100,18 +107,16 @@ final class StowageContender implements Contender {
     }
 
     @Override
-    public double pipeline(final int depth, final long durationNs) {
-        extentManager++;
+    public double pipeline(final int depth, final LongPredicate sendsAtNs, final Runnable onReply) {
+        // An attempt without a grant leaves the ID unused.
+        final int extentManager = usedIds + 1;
         try (BlockingOperator operator = operator()) {
             operator.connectEm(extentManager, 1).outcome().orThrow();
         }
-        final Sample sample = ReservationPipeline.run(
-                cluster.session("extent-manager")
-                        .role(Role.EXTENT_MANAGER)
-                        .senderId(extentManager)
-                        .incarnation(1),
-                depth,
-                durationNs);
+        final Sample sample = ReservationPipeline.run(manager(extentManager), depth, sendsAtNs, () -> {
+            usedIds = extentManager;
+            onReply.run();
+        });
         try (BlockingOperator operator = operator()) {
             final long segments = operator.reservations(extentManager).stream()
                     .mapToLong(ReservationRow::segments)
@@ -127,6 +132,36 @@ final class StowageContender implements Contender {
     @Override
     public void close() {
         CloseHelper.closeAll(this::stopKeepAlives, cluster);
+    }
+
+    /** Grows the fleet to 10,000 chunks, with the reports of 64 extent managers. The new ones send one keepalive. */
+    void enlarge() {
+        final SessionContext context = cluster.session("operator").role(Role.OPERATOR);
+        final int[] chunks = new int[10_000 - CHUNKS];
+        try (StowageClient session = StowageClient.connect(context)) {
+            final UUID id = UUID.fromString(cluster.setting("server.cluster-id"));
+            final BenchFleet fleet = new BenchFleet(new SessionCommander(session, id, context.idleStrategy()));
+            fleet.configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
+            for (int i = 0; i < chunks.length; i++) {
+                final int node = i / Daemons.CHUNKS_PER_NODE;
+                final String address = "10.1." + node / 256 + "." + node % 256;
+                if (i % Daemons.CHUNKS_PER_NODE == 0) {
+                    fleet.registerNode("large" + node, address, "z" + node % 3, "r" + node % 60);
+                }
+                chunks[i] = fleet.registerChunk(address, i % Daemons.CHUNKS_PER_NODE, 16L << 40);
+                fleet.keepAlive(chunks[i], 16L << 40);
+            }
+        }
+        for (int id = 64; id < 128; id++) {
+            ReportingManagers.report(manager(id), chunks, context.idleStrategy());
+        }
+    }
+
+    private SessionContext manager(final int id) {
+        return cluster.session("extent-manager")
+                .role(Role.EXTENT_MANAGER)
+                .senderId(id)
+                .incarnation(1);
     }
 
     private BlockingOperator operator() {

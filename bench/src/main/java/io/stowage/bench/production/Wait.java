@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 final class Wait {
     static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private Wait() {}
 

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.bench.cluster.EtcdCluster;
+import io.stowage.bench.cluster.Members;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,8 +25,8 @@ class MeasurementTest {
 
     @Test
     void shouldFailIfARestartLosesAWrite() {
-        final ProductionOptions options =
-                new ProductionOptions(Set.of(ProductionOptions.Part.RESTART), false, 0, 1, 1, List.of(), List.of());
+        final ProductionOptions options = new ProductionOptions(
+                Set.of(ProductionOptions.Part.RESTART), false, 0, 1, 1, List.of(), List.of(), null);
 
         assertThatThrownBy(
                         () -> new Measurement(new DiscardingCluster(), options, _ -> {}).run(options.rows(), Map::of))
@@ -35,18 +37,26 @@ class MeasurementTest {
     @Tag("long")
     void shouldMeasureEtcd(@TempDir final Path directory) {
         assumeTrue(EtcdCluster.installed().isPresent(), "etcd is not on the PATH");
-        final ProductionOptions options =
-                new ProductionOptions(EnumSet.allOf(ProductionOptions.Part.class), true, 0, 2, 1, List.of(), List.of());
+        final ProductionOptions options = new ProductionOptions(
+                EnumSet.allOf(ProductionOptions.Part.class), true, 0, 2, 1, List.of(), List.of(), null);
 
         try (Contender etcd = new EtcdContender(EtcdCluster.installed().orElseThrow(), directory)) {
             assertThat(new Measurement(etcd, options, System.out::println).run(options.rows(), Map::of))
                     .extractingByKeys(
-                            Figure.MEDIAN, Figure.CLIENTS, Figure.PIPELINED, Figure.IDLE_MEMORY, Figure.LOADED_RESTART)
+                            Figure.MEDIAN,
+                            Figure.CLIENTS,
+                            Figure.PIPELINED,
+                            Figure.IDLE_MEMORY,
+                            Figure.LOADED_RESTART,
+                            Figure.IDLE_PSS,
+                            Figure.CRASH_GRANT,
+                            Figure.CATCH_UP,
+                            Figure.WIPED_CATCH_UP)
                     .allMatch(figure -> figure > 0);
         }
     }
 
-    private static final class DiscardingCluster implements Contender, Contender.Writer {
+    private static final class DiscardingCluster implements Contender, Contender.Writer, Members {
         @Override
         public long write(final long value) {
             return 1;
@@ -59,6 +69,27 @@ class MeasurementTest {
 
         @Override
         public void start() {}
+
+        @Override
+        public void start(final int member) {}
+
+        @Override
+        public void wipe(final int member) {}
+
+        @Override
+        public Members members() {
+            return this;
+        }
+
+        @Override
+        public int leader() {
+            return 0;
+        }
+
+        @Override
+        public boolean isCaughtUp(final int member) {
+            return true;
+        }
 
         @Override
         public List<Process> processes() {
@@ -77,7 +108,7 @@ class MeasurementTest {
         }
 
         @Override
-        public double pipeline(final int depth, final long durationNs) {
+        public double pipeline(final int depth, final LongPredicate sendsAtNs, final Runnable onReply) {
             return 0;
         }
 
