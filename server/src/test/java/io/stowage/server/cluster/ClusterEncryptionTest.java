@@ -1,5 +1,6 @@
 package io.stowage.server.cluster;
 
+import io.stowage.codecs.ResultCode;
 import static io.stowage.server.cluster.MemberDirectories.awaitCaughtUp;
 import static io.stowage.server.cluster.MemberDirectories.createPool;
 import static io.stowage.server.cluster.MemberDirectories.pools;
@@ -58,7 +59,7 @@ class ClusterEncryptionTest {
             createPool(cluster, "mixed");
             awaitCaughtUp(cluster, 0, 1, 2);
             snapshot(cluster, 0, 1, 2);
-            assertThat(metric(cluster.member(1), "encryption_required")).isZero();
+            assertThat(metric(cluster.member(1), "peer_encryption_required")).isZero();
 
             cluster.stop(0);
             IoUtil.delete(cluster.directoryOf(0).toFile(), false);
@@ -71,10 +72,17 @@ class ClusterEncryptionTest {
                     () -> Files.exists(cluster.directoryOf(leader).resolve(EncryptionWatch.MARKER)), "not recorded");
             cluster.stop(leader);
             createPool(cluster, "missed");
-            assertThat(metric(start(cluster, leader, EncryptionMode.OFF), "encryption_required"))
+            assertThat(metric(start(cluster, leader, EncryptionMode.OFF), "peer_encryption_required"))
                     .isOne();
             awaitCaughtUp(cluster, 0, 1, 2);
             assertThat(pools(cluster)).contains("mixed", "required", "missed");
+
+// Followers read the datagrams of long entries in bulk.
+try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+for (int i = 0; i < 8; i++) { client.send(new UnsafeBuffer(new byte[32 << 10])); }
+assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0.1", "after"))).isEqualTo(ResultCode.OK);
+}
+for (int id = 0; id < 3; id++) { assertThat(metric(cluster.member(id), "invalid_frames_total")).isZero(); }
         }
     }
 
@@ -98,7 +106,7 @@ class ClusterEncryptionTest {
                 plain.stateHash();
                 assertThat(relayed.nodes()).isEmpty();
             }
-            final String forbidden = "rejected_total{reason=\"forbidden\"}";
+            final String forbidden = "peer_rejected_total{reason=\"forbidden\"}";
             final double before = metric(member, forbidden);
             assertThat(before).isPositive();
 
@@ -166,7 +174,7 @@ class ClusterEncryptionTest {
                     "aeron:udp?term-length=64k|endpoint=" + members.member(0).consensus(), MemberStreams.CONSENSUS);
             cluster.await(
                     () -> backup.handshakeCount() > 0
-                            || metric(member, "rejected_total{reason=\"authentication\"}") > 0,
+                            || metric(member, "peer_rejected_total{reason=\"authentication\"}") > 0,
                     "no handshake");
             return backup.handshakeCount() > 0;
         }
@@ -185,7 +193,7 @@ class ClusterEncryptionTest {
     }
 
     private static double metric(final ClusterMember member, final String name) {
-        final String prefix = "stowage_peer_" + name + ' ';
+        final String prefix = "stowage_" + name + ' ';
         try (InputStream page =
                 URI.create(member.adminUrl() + "/metrics").toURL().openStream()) {
             return new String(page.readAllBytes(), StandardCharsets.UTF_8)
