@@ -65,6 +65,9 @@ public final class Placement {
     private int lastGroup;
     private int exhausted;
 
+    /** Whether the request's last extent took the fast path, which leaves nothing for {@link #startAgain} to discard. */
+    private boolean wasPlain;
+
     public Placement(final Tables tables, final CandidateIndex index) {
         cluster = tables.cluster;
         chunks = tables.chunks;
@@ -91,8 +94,10 @@ public final class Placement {
     /** Starts a request. Call {@link #beginExtent} next, for each of its extents. */
     public void begin(final PlacementRequest newRequest) {
         request = newRequest;
+        wasPlain = false;
         index.prepare();
         choice.begin(newRequest);
+        plain.begin();
         areNodesApart = config.value(Setting.MIN_SPREAD) != CHUNK_SPREAD;
         final int apart = separationLevel();
         // With strict spread and fewer domains than segments, the critical domains cannot be determined.
@@ -120,7 +125,10 @@ public final class Placement {
     /** Starts the next extent of the request, using the pool's current usage. Existing segments count as placed. */
     public void beginExtent() {
         choice.beginExtent();
-        startAgain();
+        if (!wasPlain) {
+            startAgain();
+        }
+        wasPlain = false;
         mayHaveCriticalNodes = usesCriticalNodes && critical.mayExist();
         trace.onExtent(request);
     }
@@ -174,6 +182,7 @@ public final class Placement {
                 && choice.isPlain()
                 && request.isUnconstrained()
                 && plain.choose(request, target, start)) {
+            wasPlain = true;
             return true;
         }
         for (int segment = start; segment < start + request.segments(); segment++) {

@@ -32,7 +32,7 @@ final class Region {
     private static final int TRIES = 4;
 
     /** Batches of tries before falling back to a search by weight. */
-    private static final int GROUPS = 2;
+    static final int GROUPS = 2;
 
     /**
      * Rejection sampling is used only if at least one in this many tries would hit. Otherwise a search by weight is
@@ -190,6 +190,11 @@ final class Region {
         }
         maxWeight = views.maxWeight(view, pool);
         isWorthTrying = wholeWeight * SPARSE >= ((long) high - low) * maxWeight;
+    }
+
+    /** Returns whether draws from the open candidate set start with rejection sampling. */
+    boolean isWorthTrying() {
+        return isWorthTrying;
     }
 
     /** Prepares for random draws. Call it after changing the candidate set or the exclusions. */

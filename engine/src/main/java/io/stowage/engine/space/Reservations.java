@@ -15,7 +15,7 @@ import io.stowage.engine.table.RowTable;
  */
 public final class Reservations {
     /** The batch size: large enough for cache misses to overlap, and small enough that the rows stay in cache. */
-    private static final int BATCH_ROWS = 32;
+    private static final int BATCH_ROWS = 96;
 
     private final ExtentManagerTable ems;
     private final ReservationTable rows;
@@ -46,11 +46,13 @@ public final class Reservations {
         final long bytes = segments.bytes();
         for (int start = from; start < to; start += found.length) {
             final int end = Math.min(start + found.length, to);
+            for (int i = start; i < end; i++) {
+                found[i - start] = rows.find(em, slot, segments.chunk(i), spaceClass);
+            }
+            // The shorter this loop, the more of its cache misses overlap.
             long read = 0;
             for (int i = start; i < end; i++) {
-                final int row = rows.find(em, slot, segments.chunk(i), spaceClass);
-                found[i - start] = row;
-                read ^= accounting.touch(segments.chunk(i), spaceClass) ^ rows.touch(row);
+                read ^= accounting.touch(segments.chunk(i), spaceClass) ^ rows.touch(found[i - start]);
             }
             touched = read;
             for (int i = start; i < end; i++) {
