@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An index of the extent ids on each chunk. The ids are sorted and kept in small pages, so that a chunk can be iterated
@@ -25,6 +26,9 @@ final class ExtentsByChunk {
 
         /** A copy of the highest id, which avoids a cache miss on the array. */
         private long last;
+
+        /** The chunk for which this page was last cached. */
+        private int chunk;
 
         Page(final long[] ids) {
             this.ids = ids;
@@ -103,9 +107,9 @@ final class ExtentsByChunk {
 
     /**
      * Caches the last page of each chunk. Most ids are appended, and reaching that page through the list costs several
-     * cache misses.
+     * cache misses. The index is the low bits of the chunk id.
      */
-    private final Int2ObjectHashMap<Page> tails = new Int2ObjectHashMap<>();
+    private @Nullable Page[] tails = new Page[1];
 
     /** Additions that are not in the pages yet. Each misses the cache; in a batch, these misses overlap. */
     private final int[] pendingChunks = new int[MAX_PENDING];
@@ -135,13 +139,15 @@ final class ExtentsByChunk {
     }
 
     private void addNow(final int chunk, final long id) {
-        final Page tail = tails.get(chunk);
-        if (tail != null && tail.size < PAGE_SIZE && id > tail.last) {
+        final Page tail = tails[chunk & (tails.length - 1)];
+        if (tail != null && tail.chunk == chunk && tail.size < PAGE_SIZE && id > tail.last) {
             tail.append(id);
         } else {
             final List<Page> pages = byChunk.computeIfAbsent(chunk, ignored -> new ArrayList<>());
             add(pages, id);
-            tails.put(chunk, pages.getLast());
+            tails = tails.length < 2 * byChunk.size() ? new Page[2 * tails.length] : tails;
+            tails[chunk & (tails.length - 1)] = pages.getLast();
+            pages.getLast().chunk = chunk;
         }
     }
 
@@ -176,7 +182,7 @@ final class ExtentsByChunk {
         System.arraycopy(page.ids, at + 1, page.ids, at, --page.size - at);
         if (page.size == 0) {
             pages.remove(index);
-            tails.remove(chunk);
+            tails[chunk & (tails.length - 1)] = null;
         } else {
             page.last = page.ids[page.size - 1];
             page.ids = page.size < page.ids.length / 4 ? Arrays.copyOf(page.ids, 2 * page.size) : page.ids;

@@ -73,7 +73,10 @@ final class Placements {
     void add(final int[] placement) {
         if (end + width > chunks.length) {
             final int length = end - start;
-            chunks = Arrays.copyOfRange(chunks, start, start + 2 * length + Stock.BATCH * width);
+            final int wanted = 2 * length + Stock.BATCH * width;
+            final int[] old = chunks;
+            chunks = wanted > old.length ? new int[wanted] : old;
+            System.arraycopy(old, start, chunks, 0, length);
             start = 0;
             end = length;
         }
@@ -83,6 +86,13 @@ final class Placements {
 
     /** Returns the oldest placement as the segments of an extent, without removing it. */
     List<Segment> first() {
+        if (width == 3) {
+            // The usual case. Unlike an array, separate arguments are not copied again.
+            return List.of(
+                    new Segment(chunks[start], false),
+                    new Segment(chunks[start + 1], false),
+                    new Segment(chunks[start + 2], false));
+        }
         final Segment[] segments = new Segment[width];
         for (int i = 0; i < width; i++) {
             segments[i] = new Segment(chunks[start + i], false);

@@ -177,7 +177,8 @@ final class Prefetcher {
         final Extent extent = new Extent(id, kind, 0, stock.placements.first());
         accounting.addPrefetched(extent);
         stock.placements.removeFirst();
-        isPlanDue |= stock.missing() > 0;
+        // If no further refill may be sent, the end of one triggers the plan.
+        isPlanDue |= refills.size() < MAX_REFILLS_IN_FLIGHT && stock.missing() > 0;
         onChanged();
         return extent;
     }

@@ -53,6 +53,9 @@ public final class ExtentIndex {
     private final Int2IntHashMap ordinals = new Int2IntHashMap(-1);
     private final IntArrayList chunkIds = new IntArrayList();
 
+    /** A direct-mapped cache of {@link #ordinals}. Chunk ids are nearly consecutive, so they rarely share an entry. */
+    private int[] cachedOrdinals = new int[1];
+
     /** Scratch space for the record that {@link #append} stores, without its attachment. */
     private final int[] record = new int[SEGMENTS + COUNT_MASK];
 
@@ -265,13 +268,18 @@ public final class ExtentIndex {
 
     /** Returns a chunk's ordinal, a dense index that is assigned on first use and never changes. */
     int ordinal(final int chunkId) {
-        final int known = ordinals.get(chunkId);
-        if (known >= 0) {
-            return known;
+        final int cached = cachedOrdinals[chunkId & (cachedOrdinals.length - 1)];
+        if (cached < chunkIds.size() && chunkIds.getInt(cached) == chunkId) {
+            return cached;
         }
-        ordinals.put(chunkId, chunkIds.size());
-        chunkIds.addInt(chunkId);
-        return chunkIds.size() - 1;
+        if (ordinals.putIfAbsent(chunkId, chunkIds.size()) < 0) {
+            chunkIds.addInt(chunkId);
+        }
+        if (cachedOrdinals.length < 2 * chunkIds.size()) {
+            cachedOrdinals = new int[2 * cachedOrdinals.length];
+        }
+        cachedOrdinals[chunkId & (cachedOrdinals.length - 1)] = ordinals.get(chunkId);
+        return ordinals.get(chunkId);
     }
 
     int ordinals() {

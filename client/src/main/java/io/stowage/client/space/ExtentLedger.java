@@ -2,7 +2,6 @@ package io.stowage.client.space;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import org.agrona.collections.Long2LongCounterMap;
 
 /**
  * An extent manager's segment and byte totals for each chunk and space class, from which its space reports are built.
@@ -35,9 +34,6 @@ public final class ExtentLedger {
     private final SpaceRows base;
     private final SpaceRows late;
     private final RowSum sum = new RowSum();
-
-    /** The nominal bytes of prefetched segments by chunk and space class, summed over all versions. */
-    private final Long2LongCounterMap stock = new Long2LongCounterMap(0);
 
     private final ArrayDeque<SpaceRows> spare = new ArrayDeque<>();
     private SpaceRows[] changes = new SpaceRows[4];
@@ -204,7 +200,6 @@ public final class ExtentLedger {
     void addPrefetched(final long version, final int chunk, final int spaceClass, final long segmentBytes) {
         requireKey(chunk, spaceClass);
         changesOf(version).changePrefetched(SpaceRows.key(chunk, spaceClass), 1, 0, segmentBytes);
-        stock.addAndGet(SpaceRows.key(chunk, spaceClass), segmentBytes);
         changeCount++;
     }
 
@@ -237,15 +232,20 @@ public final class ExtentLedger {
 
     private void takePrefetched(final int chunk, final int spaceClass, final long segmentBytes, final int stored) {
         final long key = SpaceRows.key(chunk, spaceClass);
-        if (segmentBytes < 1 || stock.get(key) < segmentBytes) {
-            throw new IllegalArgumentException(
-                    "cannot take a segment of " + segmentBytes + " bytes from the stock of chunk " + chunk + ", class "
-                            + spaceClass + ": it has " + stock.get(key) + " bytes");
+        // Only the current version takes from the stock, so the earlier versions' share cannot shrink once it is
+        // cached.
+        if (segmentBytes < 1 || !isStarted() || changes[openCount - 1].prefetchedAtLeast(key) < segmentBytes) {
+            final long stockBytes = prefetchedBytes(chunk, spaceClass);
+            if (segmentBytes < 1 || stockBytes < segmentBytes) {
+                throw new IllegalArgumentException(
+                        "cannot take a segment of " + segmentBytes + " bytes from the stock of chunk " + chunk
+                                + ", class " + spaceClass + ": it has " + stockBytes + " bytes");
+            }
+            changes[openCount - 1].cacheEarlierPrefetched(key, stockBytes);
         }
-        stock.addAndGet(key, -segmentBytes);
         // Always use the current version: a report that does not show the segment as stored must still show it as
         // prefetched.
-        changesOf(version()).changePrefetched(key, -1, stored, segmentBytes);
+        changes[openCount - 1].changePrefetched(key, -1, stored, segmentBytes);
         changeCount++;
     }
 
@@ -258,7 +258,7 @@ public final class ExtentLedger {
      * @return the nominal size in bytes.
      */
     public long prefetchedBytes(final int chunk, final int spaceClass) {
-        return stock.get(SpaceRows.key(chunk, spaceClass));
+        return sumOf(chunk, spaceClass).prefetchedBytes();
     }
 
     /**

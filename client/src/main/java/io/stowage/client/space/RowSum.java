@@ -9,12 +9,14 @@ final class RowSum {
     private long bytes;
     private long rxSegments;
     private long rxBytes;
+    private long prefetchedBytes;
 
     RowSum clear() {
         segments = 0;
         bytes = 0;
         rxSegments = 0;
         rxBytes = 0;
+        prefetchedBytes = 0;
         return this;
     }
 
@@ -25,6 +27,7 @@ final class RowSum {
             bytes += rows.bytesAt(slot);
             rxSegments += rows.rxSegmentsAt(slot);
             rxBytes += rows.rxBytesAt(slot);
+            prefetchedBytes += rows.prefetchedBytesAt(slot);
         }
         return this;
     }
@@ -39,6 +42,10 @@ final class RowSum {
 
     long rxSegments() {
         return rxSegments;
+    }
+
+    long prefetchedBytes() {
+        return prefetchedBytes;
     }
 
     /**

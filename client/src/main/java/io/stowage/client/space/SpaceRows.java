@@ -1,16 +1,8 @@
 package io.stowage.client.space;
 
-import static io.stowage.client.space.SpaceRowsLayout.BYTES_OFFSET;
-import static io.stowage.client.space.SpaceRowsLayout.KEY_OFFSET;
-import static io.stowage.client.space.SpaceRowsLayout.LENGTH;
-import static io.stowage.client.space.SpaceRowsLayout.PREFETCHED_BYTES_OFFSET;
-import static io.stowage.client.space.SpaceRowsLayout.PREFETCHED_SEGMENTS_OFFSET;
-import static io.stowage.client.space.SpaceRowsLayout.RX_BYTES_OFFSET;
-import static io.stowage.client.space.SpaceRowsLayout.RX_SEGMENTS_OFFSET;
-import static io.stowage.client.space.SpaceRowsLayout.SEGMENTS_OFFSET;
-
-import java.nio.ByteBuffer;
 import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -19,8 +11,29 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>It allocates only when it grows. Rows are never deleted one by one (a row of zeros stays until {@link #clear}, or until
  * the table grows), so that a probe needs no tombstones. The order of the slots depends only on the history of calls.
+ *
+ * <pre>
+ *  Offset  Field
+ *       0  key: chunk id * 8 + space class; 0 if the row is unused
+ *       8  number of stored segments
+ *      16  nominal bytes of stored segments
+ *      24  number of incoming copies
+ *      32  nominal bytes of incoming copies
+ *      40  number of segments reserved for future extents
+ *      48  nominal bytes reserved for future extents
+ *      56  a cached lower bound of those bytes in all earlier versions; not a sum, and not copied
+ * </pre>
  */
 final class SpaceRows {
+    private static final int KEY_OFFSET = 0;
+    private static final int SEGMENTS_OFFSET = KEY_OFFSET + Long.BYTES;
+    private static final int BYTES_OFFSET = SEGMENTS_OFFSET + Long.BYTES;
+    private static final int RX_SEGMENTS_OFFSET = BYTES_OFFSET + Long.BYTES;
+    private static final int RX_BYTES_OFFSET = RX_SEGMENTS_OFFSET + Long.BYTES;
+    private static final int PREFETCHED_SEGMENTS_OFFSET = RX_BYTES_OFFSET + Long.BYTES;
+    private static final int PREFETCHED_BYTES_OFFSET = PREFETCHED_SEGMENTS_OFFSET + Long.BYTES;
+    private static final int EARLIER_PREFETCHED_OFFSET = PREFETCHED_BYTES_OFFSET + Long.BYTES;
+    private static final int LENGTH = EARLIER_PREFETCHED_OFFSET + Long.BYTES;
     private static final int MIN_CAPACITY = 16;
     /** The largest capacity whose byte offsets still fit into an {@code int}. */
     private static final int MAX_CAPACITY = BitUtil.findNextPositivePowerOfTwo(Integer.MAX_VALUE / LENGTH) >> 1;
@@ -67,12 +80,30 @@ final class SpaceRows {
         final int offset = offsetForChange(key);
         add(offset + PREFETCHED_SEGMENTS_OFFSET, prefetched);
         add(offset + PREFETCHED_BYTES_OFFSET, prefetched * segmentBytes);
-        add(offset + SEGMENTS_OFFSET, stored);
-        add(offset + BYTES_OFFSET, stored * segmentBytes);
+        if (stored != 0) {
+            add(offset + SEGMENTS_OFFSET, stored);
+            add(offset + BYTES_OFFSET, stored * segmentBytes);
+        }
+    }
+
+    /** Returns the row's prefetched bytes plus those last passed to {@link #cacheEarlierPrefetched}, if still cached. */
+    long prefetchedAtLeast(final long key) {
+        final int slot = find(key);
+        return slot < 0 ? 0 : prefetchedBytesAt(slot) + rows.getLong(slot * LENGTH + EARLIER_PREFETCHED_OFFSET);
+    }
+
+    /** Caches how much of {@code totalBytes}, the prefetched bytes of all versions, is not in this table. */
+    void cacheEarlierPrefetched(final long key, final long totalBytes) {
+        final int offset = offsetForChange(key);
+        rows.putLong(offset + EARLIER_PREFETCHED_OFFSET, totalBytes - rows.getLong(offset + PREFETCHED_BYTES_OFFSET));
     }
 
     /** Adds every row of another table to this one. */
     void addAll(final SpaceRows other) {
+        // Rows arrive in hash order, so they would all collide at the start of a table that is too small.
+        while (other.used * 3L > capacity * 2L) {
+            grow();
+        }
         for (int slot = 0; slot < other.capacity; slot++) {
             if (other.keyAt(slot) != 0) {
                 addRow(other.rows, slot * LENGTH);
@@ -82,21 +113,18 @@ final class SpaceRows {
 
     private void addRow(final UnsafeBuffer source, final int from) {
         final int offset = offsetForChange(source.getLong(from + KEY_OFFSET));
-        for (int field = SEGMENTS_OFFSET; field < LENGTH; field += Long.BYTES) {
+        for (int field = SEGMENTS_OFFSET; field <= PREFETCHED_BYTES_OFFSET; field += Long.BYTES) {
             add(offset + field, source.getLong(from + field));
         }
     }
 
-    /** Returns the hash table index of the row for a chunk and space class key, or -1 if there is none. */
+    /** Returns the hash table index of the row for a chunk and space class key, or else the complement of a free one. */
     int find(final long key) {
         final int mask = capacity - 1;
         for (int slot = home(key, mask); ; slot = slot + 1 & mask) {
             final long found = keyAt(slot);
-            if (found == key) {
-                return slot;
-            }
-            if (found == 0) {
-                return -1;
+            if (found == key || found == 0) {
+                return found == key ? slot : ~slot;
             }
         }
     }
@@ -143,7 +171,7 @@ final class SpaceRows {
 
     private static boolean isZero(final UnsafeBuffer source, final int from) {
         long any = 0;
-        for (int field = SEGMENTS_OFFSET; field < LENGTH; field += Long.BYTES) {
+        for (int field = SEGMENTS_OFFSET; field <= PREFETCHED_BYTES_OFFSET; field += Long.BYTES) {
             any |= source.getLong(from + field);
         }
         return any == 0;
@@ -157,25 +185,17 @@ final class SpaceRows {
     }
 
     private int offsetForChange(final long key) {
-        final int mask = capacity - 1;
-        int slot = home(key, mask);
-        while (true) {
-            final long found = keyAt(slot);
-            if (found == key) {
-                return slot * LENGTH;
-            }
-            if (found == 0) {
-                break;
-            }
-            slot = slot + 1 & mask;
+        final int slot = find(key);
+        if (slot >= 0) {
+            return slot * LENGTH;
         }
         if ((used + 1) * 3L > capacity * 2L) {
             grow();
             return offsetForChange(key);
         }
         used++;
-        rows.putLong(slot * LENGTH + KEY_OFFSET, key);
-        return slot * LENGTH;
+        rows.putLong(~slot * LENGTH + KEY_OFFSET, key);
+        return ~slot * LENGTH;
     }
 
     private void grow() {
@@ -195,16 +215,19 @@ final class SpaceRows {
         }
     }
 
+    /** Adds to a field of a row whose key was just read, which has checked the row's bounds. */
     private void add(final int index, final long delta) {
-        rows.putLong(index, rows.getLong(index) + delta);
+        final long address = rows.addressOffset() + index;
+        UnsafeApi.putLong(address, UnsafeApi.getLong(address) + delta);
     }
 
+    /** Fibonacci hashing of the chunk id, under which consecutive ids hardly ever collide. */
     private static int home(final long key, final int mask) {
-        final long mixed = key * 0x9E3779B97F4A7C15L;
-        return (int) (mixed >>> 32) & mask;
+        return (int) (((chunk(key) + ((long) spaceClass(key) << 24)) * 0x9E3779B97F4A7C15L)
+                >>> Long.numberOfLeadingZeros(mask));
     }
 
     private static UnsafeBuffer allocate(final int capacity) {
-        return new UnsafeBuffer(ByteBuffer.allocateDirect(capacity * LENGTH));
+        return new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacity * LENGTH, LENGTH));
     }
 }

@@ -15,6 +15,8 @@ class ExtentsByChunkTest {
     private final TreeSet<Long> model = new TreeSet<>();
 
     private void change(final long id, final boolean adds) {
+        // This chunk shares a cache entry with chunk 1.
+        index.add(1 + (1 << 20), id + 1);
         if (adds) {
             index.add(1, id);
             model.add(id);

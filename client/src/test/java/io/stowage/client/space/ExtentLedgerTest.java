@@ -9,6 +9,7 @@ import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +22,32 @@ class ExtentLedgerTest {
     private static final long MIB = 1 << 20;
 
     private final ExtentLedger ledger = new ExtentLedger(16);
+
+    @Test
+    void shouldHandOutExactlyThePrefetchedSegmentsAcrossVersionsAndGrowth() {
+        final Random random = new Random(1);
+        final int[] stock = new int[300];
+        ledger.start(1);
+        for (int step = 0; step < 20_000; step++) {
+            final int chunk = random.nextInt(1, stock.length);
+            final long openVersion = random.nextLong(ledger.baseVersion(), ledger.version() + 1);
+            if (step % 1_000 == 0) {
+                ledger.raise(ledger.version() + 1);
+            } else if (step % 1_700 == 0) {
+                ledger.fold(openVersion);
+            } else if (random.nextBoolean()) {
+                ledger.addPrefetched(openVersion, chunk, THICK, MIB);
+                stock[chunk]++;
+            } else if (stock[chunk] > 0) {
+                ledger.usePrefetched(chunk, THICK, MIB);
+                stock[chunk]--;
+            } else {
+                assertThatThrownBy(() -> ledger.usePrefetched(chunk, THICK, MIB))
+                        .hasMessageContaining("it has 0 bytes");
+            }
+            assertThat(ledger.prefetchedBytes(chunk, THICK)).isEqualTo(stock[chunk] * MIB);
+        }
+    }
 
     @Test
     void shouldNumberSpaceClassesAsTheChecksumDoes() {
