@@ -28,9 +28,9 @@ final class KeeperAllocator implements Allocator {
      * The maximum allocations between polls. It is also the smallest refill of prefetched placements, so a supply that
      * is short by less than this counts as full.
      */
-    private static final int CALLS_PER_POLL = 64;
+    static final int CALLS_PER_POLL = 64;
 
-    private static final ExtentPolicy POLICY =
+    static final ExtentPolicy POLICY =
             ExtentPolicy.of(ExtentKind.replicas(BenchFleet.THICK, WaitingClient.EXTENT_BYTES, Grants.REPLICAS));
 
     private final DurableServer server;

@@ -18,7 +18,7 @@ public record MicroOptions(
 
     /** Returns options for a full measurement: three forks of five seconds at 100, 1,000 and 10,000 chunks. */
     public static MicroOptions full() {
-        return new MicroOptions(List.of(100, 1_000, 10_000), ALL, 3, 5, 1_000, false);
+        return new MicroOptions(List.of(100, 1_000, 10_000), ALL + "|" + MicroResult.PREFETCH, 3, 5, 1_000, false);
     }
 
     /** Returns options for one short fork at 100 chunks. It detects garbage, but its timings are not meaningful. */

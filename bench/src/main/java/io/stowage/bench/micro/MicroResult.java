@@ -27,6 +27,9 @@ public record MicroResult(
         double bytesPerOp,
         long operations,
         @Nullable Double timesTheFloor) {
+    /** The benchmark of the keeper, which returns new objects and so is exempt from the garbage limit. */
+    static final String PREFETCH = "PrefetchBenchmark.allocate";
+
     /** The bytes per operation at which a benchmark counts as allocating. */
     public static final double GARBAGE_LIMIT_BYTES = 1;
 
@@ -41,7 +44,7 @@ public record MicroResult(
      * {@link #HARNESS_BYTES} per iteration.
      */
     public boolean makesGarbage() {
-        return isGarbage(bytesPerOp, operations);
+        return !benchmark.equals(PREFETCH) && isGarbage(bytesPerOp, operations);
     }
 
     /**
