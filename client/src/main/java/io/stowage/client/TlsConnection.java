@@ -37,6 +37,8 @@ final class TlsConnection {
     private static final int MAX_UNREAD = 1 << 20;
 
     private static final int RECORD_LENGTH = 16 << 10;
+    private static final long BATCH_NS = 1_000_000;
+    private static final long REFUSED_NS = 20_000_000;
 
     private final TlsSocket socket;
     private final Framing framing = new Framing();
@@ -47,6 +49,10 @@ final class TlsConnection {
     private ByteBuffer in = ByteBuffer.allocate(0);
     private int outLength;
     private int nextStream;
+    private int pollsSinceIo;
+    private long ioNs;
+    private long refusedUntilNs = System.nanoTime();
+    private final AtomicLong probedCount = new AtomicLong(-1);
     private boolean hasSentSincePoll;
     private boolean hasSentSinceRead;
     private volatile boolean isCertificateFailure;
@@ -112,6 +118,12 @@ final class TlsConnection {
             return receiveCount.get();
         }
 
+        /** Returns true for the first stream that wants to probe the connection since data last arrived. */
+        boolean claimProbe() {
+            final long count = receiveCount();
+            return probedCount.getAndSet(count) != count;
+        }
+
         /** Makes the connection discard what the server has not received, once its last stream closes. */
         void discardUnsentOnClose() {
             socket.discardUnsentOnClose();
@@ -141,7 +153,8 @@ final class TlsConnection {
 
     /** Adds a stream to the connection; returns null if the connection has failed or closed. */
     synchronized @Nullable Stream join() {
-        return failure == null ? addStream() : null;
+        // The chunks of a node share a refusal too, instead of trying one after the other.
+        return failure == null || System.nanoTime() - refusedUntilNs < 0 ? addStream() : null;
     }
 
     private static ExpandableRingBuffer inbox() {
@@ -180,16 +193,30 @@ final class TlsConnection {
      * stream has no unconsumed frames, which applies back pressure to the server.
      */
     private synchronized void exchange(final Stream polled) {
-        hasSentSincePoll = false;
+        final boolean isIoDue = streams.size() == 1 || isSharedIoDue();
         if (polled.consuming.isEmpty()) {
-            if (failure == null && polled.filling.isEmpty()) {
+            if (isIoDue && failure == null && polled.filling.isEmpty()) {
                 read(polled);
             }
             final ExpandableRingBuffer empty = polled.consuming;
             polled.consuming = polled.filling;
             polled.filling = empty;
         }
-        flush();
+        if (isIoDue) {
+            hasSentSincePoll = false;
+            flush();
+        }
+    }
+
+    /** Of streams that are polled in quick succession, only the first and last use the socket, for all of them. */
+    private boolean isSharedIoDue() {
+        final long nowNs = System.nanoTime();
+        if (++pollsSinceIo < streams.size() - 1 && nowNs - ioNs < BATCH_NS) {
+            return false;
+        }
+        pollsSinceIo = 0;
+        ioNs = nowNs;
+        return true;
     }
 
     /** Returns false for a shared connection too, because another thread could read the reply from the socket. */
@@ -226,6 +253,7 @@ final class TlsConnection {
         }
         if (ended != null) {
             isCertificateFailure |= failure == null && certificateFault(ended) != null;
+            refusedUntilNs = System.nanoTime() + (ended instanceof ConnectException ? REFUSED_NS : 0);
             fail(explain(ended));
         }
     }

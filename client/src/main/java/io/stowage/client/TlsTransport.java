@@ -164,7 +164,9 @@ final class TlsTransport implements Transport {
             search.cancel();
         } else if (!hasProbed && (nowNs - receivedNs >= QUIET_NS || isReplyLate(nowNs))) {
             // Start the timeout even on back pressure: the server then has unread data to respond to.
-            sendKeepAlive();
+            if (identity.role() != Role.CHUNK || stream.claimProbe()) {
+                sendKeepAlive();
+            }
             hasProbed = true;
             probedNs = nowNs;
         } else if (hasProbed) {

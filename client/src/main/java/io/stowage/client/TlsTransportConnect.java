@@ -8,8 +8,10 @@ import io.stowage.codecs.wire.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -59,6 +61,7 @@ final class TlsTransportConnect implements TransportConnect {
         private int unsentLength;
         private long receiveCountAtRequest;
         private long requestedNs;
+        private boolean wasSecureAtRequest;
         private boolean isRefusedByFollower;
         private long notBeforeNs;
         private boolean shouldRetry = true;
@@ -91,7 +94,7 @@ final class TlsTransportConnect implements TransportConnect {
                 onRefusal(Objects.requireNonNull(handshake.refusal()), nowNs);
             } else if (received == Handshake.Received.NOTHING && open.loss() != null) {
                 onLoss(open, nowNs);
-            } else if (open.isSecure()) {
+            } else if (wasSecureAtRequest ? open.receiveCount() != receiveCountAtRequest : open.isSecure()) {
                 reach(ConnectState.AWAIT_CHALLENGE, nowNs);
             }
             if (stream != null && unsentLength > 0 && open.offer(handshake.buffer(), 0, unsentLength) > 0) {
@@ -130,6 +133,7 @@ final class TlsTransportConnect implements TransportConnect {
             isRefusedByFollower = false;
             receiveCountAtRequest = open.receiveCount();
             requestedNs = nowNs;
+            wasSecureAtRequest = open.isSecure();
             unsentLength = handshake.encodeConnectRequest(0, "");
         }
 
@@ -154,9 +158,10 @@ final class TlsTransportConnect implements TransportConnect {
                 throw refusal;
             }
             final String leader = handshake.leaderEndpoint();
-            attempts.stream()
+            final Optional<Attempt> named = attempts.stream()
                     .filter(other -> other.text.equalsIgnoreCase(leader) && other.failure == null)
-                    .forEach(other -> other.notBeforeNs = nowNs - 1);
+                    .findFirst();
+            named.ifPresent(other -> other.notBeforeNs = begunNs);
             final String noLeader = refusal.reason() == Reason.NO_MAJORITY
                     ? ResultText.of(refusal.result(), refusal.reason(), 0, 0)
                     : "it knows of no leader";
@@ -165,6 +170,9 @@ final class TlsTransportConnect implements TransportConnect {
                     leader.contains(":") ? "it is a follower of " + leader + "; list all members" : noLeader,
                     true,
                     nowNs);
+            if (named.isPresent() && identity.role() == Role.CHUNK) {
+                notBeforeNs = nowNs + 2 * CHUNK_PAUSE_NS;
+            }
         }
 
         /**
@@ -192,7 +200,7 @@ final class TlsTransportConnect implements TransportConnect {
                 attempts.stream()
                         .filter(other -> other.failure == null && other.stream == null)
                         .findFirst()
-                        .ifPresent(other -> other.notBeforeNs = nowNs);
+                        .ifPresent(other -> other.notBeforeNs = begunNs);
             }
         }
 
@@ -269,7 +277,11 @@ final class TlsTransportConnect implements TransportConnect {
 
     private @Nullable Transport step(final long nowNs) {
         boolean canStillSucceed = false;
-        for (final Attempt attempt : attempts) {
+        // Connected attempts go first. Otherwise each chunk of a node could begin a TLS handshake, and abandon it at
+        // once.
+        final List<Attempt> ordered = new ArrayList<>(attempts);
+        ordered.sort(Comparator.comparing(attempt -> attempt.stream == null));
+        for (final Attempt attempt : ordered) {
             if (attempt.poll(nowNs)) {
                 final TlsConnection.Stream stream = Objects.requireNonNull(attempt.stream);
                 attempt.stream = null;
@@ -295,6 +307,13 @@ final class TlsTransportConnect implements TransportConnect {
         if (step.code() > state.code()) {
             state = step;
             deadline = deadline.ofStep(nowNs);
+            // This member responds. If it is only busy, handshakes with the others would add to the load.
+            attempts.stream()
+                    .filter(other -> identity.role() == Role.CHUNK
+                            && other.failure == null
+                            && other.stream == null
+                            && other.notBeforeNs - begunNs > 0)
+                    .forEach(other -> other.notBeforeNs = nowNs + context.connectTimeoutNs() / attempts.size());
         }
     }
 

@@ -27,6 +27,9 @@ final class SpaceReport {
             + ReportSpaceRowsEncoder.RowsEncoder.sbeHeaderSize();
     private static final int ROW_LENGTH = ReportSpaceRowsEncoder.RowsEncoder.sbeBlockLength();
 
+    /** Bounds the unanswered rows. A whole report could wait in socket buffers until it timed out, and so could each retry. */
+    private static final int WINDOW_ROWS = 4_096;
+
     private final ExtentSettings settings;
     private final ExtentLedger ledger;
     private final RequestTable requests;
@@ -49,6 +52,7 @@ final class SpaceReport {
     private long effects;
     private long effectsAtRaise = -1;
     private int cursor;
+    private int unanswered;
     private int rowCount;
     private long checksum;
     private long deadlineNs;
@@ -149,7 +153,7 @@ final class SpaceReport {
             case IDLE -> raiseIfDue(nowNs);
             case WAITING -> foldIfEnded();
             case BEGIN -> sendBegin(sink);
-            case ROWS -> sendRows(sink);
+            case ROWS -> sendRows(sink, nowNs);
             case END -> sendEnd(sink, nowNs);
             case AWAIT_REPLY -> failIfLate(nowNs);
         };
@@ -167,6 +171,7 @@ final class SpaceReport {
             final long found,
             final long position,
             final long nowNs) {
+        unanswered--;
         if (result != ResultCode.OK) {
             fail(result, reason, expected, found, nowNs);
         } else if (state == ReportState.AWAIT_REPLY && correlationId == lastCorrelationId) {
@@ -224,14 +229,18 @@ final class SpaceReport {
         }
         firstCorrelationId = correlationId;
         lastCorrelationId = correlationId;
+        unanswered = 1;
         state = ReportState.ROWS;
         return 1;
     }
 
-    private int sendRows(final FrameSink sink) {
+    private int sendRows(final FrameSink sink, final long nowNs) {
         final SpaceRows base = ledger.base();
         final int limit =
                 Math.clamp((sink.maxFrameLength() - ROWS_OVERHEAD) / ROW_LENGTH, 1, settings.maxRowsPerMessage());
+        if (rowCount >= WINDOW_ROWS && unanswered * limit > WINDOW_ROWS) {
+            return failIfLate(nowNs);
+        }
         final long correlationId = identity.nextCorrelationId();
         identity.writeTo(rows.wrap(buffer, false, version), correlationId);
         int slot = cursor;
@@ -263,6 +272,8 @@ final class SpaceReport {
                 return 0;
             }
             lastCorrelationId = correlationId;
+            unanswered++;
+            deadlineNs = nowNs + settings.requestTimeoutNs();
         }
         cursor = slot;
         rowCount += count;

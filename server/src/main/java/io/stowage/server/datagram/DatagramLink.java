@@ -1,8 +1,10 @@
 package io.stowage.server.datagram;
 
+import io.stowage.engine.Limits;
 import io.stowage.server.lifecycle.Wakeups;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.MessageHandler;
@@ -32,7 +34,8 @@ public final class DatagramLink {
     public static final int ANSWER_OFFSET = Long.BYTES;
 
     private static final int REQUEST = 1;
-    private static final int CAPACITY = 4 << 20;
+    private static final int MIN_CAPACITY = 4 << 20;
+    private static final int BYTES_PER_CHUNK = 256;
 
     private final ManyToOneRingBuffer requests;
     private final OneToOneRingBuffer answers;
@@ -41,8 +44,9 @@ public final class DatagramLink {
     private volatile int sessionCount;
     private volatile @Nullable DatagramLink branch;
 
-    public DatagramLink() {
-        this(CAPACITY);
+    /** Creates a link that holds a keepalive from every chunk, so that listeners keep reading during a snapshot. */
+    public DatagramLink(final Limits limits) {
+        this(Math.max(MIN_CAPACITY, BitUtil.findNextPositivePowerOfTwo(limits.chunks() * BYTES_PER_CHUNK)));
     }
 
     /** Creates a link whose rings each have the given capacity in bytes, a power of two. */

@@ -20,6 +20,7 @@ import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.Refusal;
 import io.stowage.server.session.SessionContext;
 import io.stowage.server.session.SessionEventFrame;
+import io.stowage.server.session.ShareIndex;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashMap;
@@ -72,6 +73,8 @@ final class DatagramSessions implements MessageHandler {
     private final SessionEventFrame refused = new SessionEventFrame(0, 0, DatagramHost.STANDALONE, 0);
 
     private final Long2ObjectHashMap<DatagramSession> byId = new Long2ObjectHashMap<>();
+    private final ShareIndex<DatagramSession> shares =
+            new ShareIndex<>(byId.values(), each -> each.client.share(each.sender));
     private final Map<SocketAddress, DatagramSession> byAddress = new HashMap<>();
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final byte[] out = new byte[DatagramSeal.MAX_LENGTH];
@@ -167,8 +170,7 @@ final class DatagramSessions implements MessageHandler {
                 .add(answer.identity(), Role.CHUNK, from.getAddress().getHostAddress());
         final DatagramSession session = new DatagramSession(id, claim.sender(), seal, client, from, nowNs);
         if (refusal != null) {
-            final DatagramSession victim = client.share(claim.sender())
-                    .victimAmong(byId.values(), each -> each.client.share(each.sender), false);
+            final DatagramSession victim = shares.victimFor(client.share(claim.sender()), false);
             if (victim == null) {
                 sendVerdict(from, claim, 0, refusal);
                 return true;
@@ -177,6 +179,7 @@ final class DatagramSessions implements MessageHandler {
         }
         forget(byAddress.put(from, session));
         byId.put(id, session);
+        shares.update(session, true);
         sendVerdict(from, claim, id, null);
         return true;
     }
@@ -206,9 +209,12 @@ final class DatagramSessions implements MessageHandler {
             forget(session);
             return true;
         }
-        if (length >= SENDER_OFFSET + Integer.BYTES
+        if (session.sender != session.registered
+                && length >= SENDER_OFFSET + Integer.BYTES
                 && frame.getInt(SENDER_OFFSET, CommandHeaderDecoder.BYTE_ORDER) == session.registered) {
+            shares.update(session, false);
             session.sender = session.registered;
+            shares.update(session, true);
         }
         return link.request(id, session.sender, frame, DatagramSeal.FRAME_OFFSET, frameLength);
     }
@@ -306,7 +312,7 @@ final class DatagramSessions implements MessageHandler {
 
     private void forget(final @Nullable DatagramSession session) {
         if (session != null) {
-            byId.remove(session.id);
+            shares.update(byId.remove(session.id), false);
         }
     }
 }

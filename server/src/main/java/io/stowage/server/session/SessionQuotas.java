@@ -70,7 +70,7 @@ public final class SessionQuotas {
                                 open.size() - 1,
                                 role -> roles.getOrDefault(role, List.of()).size() - (role == each.role() ? 1 : 0)))
                 .toList();
-        return client.victimAmong(candidates, shareOf, false);
+        return new ShareIndex<>(candidates, shareOf).victimFor(client, false);
     }
 
     /**

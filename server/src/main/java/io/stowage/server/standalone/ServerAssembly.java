@@ -130,8 +130,9 @@ public final class ServerAssembly implements AutoCloseable {
         final Engine engine = state.engine();
         ctx.sessions().access().attach(engine);
         engine.troublesOfHost(host.authenticationMonitor()::addFaults);
-        final DatagramLink datagrams =
-                udp == null || ctx.datagramPort() == StandaloneServer.Context.NO_DATAGRAMS ? null : new DatagramLink();
+        final DatagramLink datagrams = udp == null || ctx.datagramPort() == StandaloneServer.Context.NO_DATAGRAMS
+                ? null
+                : new DatagramLink(ctx.limits());
         final SessionSupervisor supervisor = new SessionSupervisor(
                 aeron,
                 ctx.sessions(),

@@ -5,6 +5,7 @@ import io.stowage.server.door.Caller;
 import io.stowage.server.session.AccessControl;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.Share;
+import io.stowage.server.session.ShareIndex;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class Connections {
     /** In the order of their last HTTPS request, or else of their authentication. */
     private final Map<Caller, Admitted> authenticated = new LinkedHashMap<>();
 
+    private final ShareIndex<Admitted> shares = new ShareIndex<>(authenticated.values(), Admitted::share);
     private List<Admitted> revoked = List.of();
     private long sweptNs = System.nanoTime();
 
@@ -101,11 +103,12 @@ public final class Connections {
      * @param https the client of an HTTPS connection, which may also replace its own least recently used one.
      */
     public boolean admit(final Caller caller, final Share share, final @Nullable AuthenticatedClient https) {
+        shares.update(authenticated.get(caller), false);
         if (!unauthenticated.containsKey(caller) && authenticated.remove(caller) == null) {
             return false;
         }
         if (authenticated.size() >= maxConnections) {
-            final Admitted victim = share.victimAmong(authenticated.values(), Admitted::share, https != null);
+            final Admitted victim = shares.victimFor(share, https != null);
             if (victim == null) {
                 return false;
             }
@@ -113,6 +116,7 @@ public final class Connections {
         }
         unauthenticated.remove(caller);
         authenticated.put(caller, new Admitted(caller, share, https));
+        shares.update(authenticated.get(caller), true);
         return true;
     }
 
@@ -148,6 +152,6 @@ public final class Connections {
 
     private void unregister(final Caller caller) {
         unauthenticated.remove(caller);
-        authenticated.remove(caller);
+        shares.update(authenticated.remove(caller), false);
     }
 }

@@ -8,8 +8,8 @@ import io.stowage.server.door.DoorHost;
 import io.stowage.server.session.EndReason;
 import io.stowage.server.session.Refusal;
 import io.stowage.server.session.Share;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.stowage.server.session.ShareIndex;
+import java.util.LinkedHashSet;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -21,7 +21,8 @@ import org.agrona.concurrent.MessageHandler;
  * and need no Aeron stream. Confined to the listener thread.
  */
 final class TlsChunkSessions implements MessageHandler {
-    private static final int POLL_LIMIT = 256;
+    /** One pass over the sockets can read thousands of requests, and the replies must keep up. */
+    private static final int POLL_LIMIT = 16_384;
 
     /**
      * The maximum length in bytes of a chunk's frame. It is the same as for a datagram, because the ring buffer cannot
@@ -33,12 +34,13 @@ final class TlsChunkSessions implements MessageHandler {
     private final DatagramHost host;
     private final int maxSessions;
     private final Long2ObjectHashMap<ChunkSession> byId = new Long2ObjectHashMap<>();
+    private final ShareIndex<ChunkSession> shares = new ShareIndex<>(byId.values(), ChunkSession::share);
 
     /**
      * Sessions that wait until the host serves chunks. A leader opens its session to the log only when the first chunk
      * connects.
      */
-    private final Deque<ChunkSession> waiting = new ArrayDeque<>();
+    private final LinkedHashSet<ChunkSession> waiting = new LinkedHashSet<>();
 
     private final class ChunkSession implements TlsClientSession.Upstream {
         private final TlsClientSession session;
@@ -59,9 +61,8 @@ final class TlsChunkSessions implements MessageHandler {
 
         @Override
         public void close() {
-            if (byId.remove(id) == null) {
-                waiting.remove(this);
-            }
+            shares.update(byId.remove(id), false);
+            waiting.remove(this);
             link.sessionCount(byId.size());
         }
     }
@@ -89,15 +90,14 @@ final class TlsChunkSessions implements MessageHandler {
     int poll() {
         int work = 0;
         for (; !waiting.isEmpty() && host.isServing(); work++) {
-            open(waiting.remove());
+            open(waiting.removeFirst());
         }
         return work + link.pollAnswers(this, POLL_LIMIT);
     }
 
     private void open(final ChunkSession row) {
         final TlsClientSession session = row.session;
-        final ChunkSession victim =
-                byId.size() < maxSessions ? null : row.share().victimAmong(byId.values(), ChunkSession::share, false);
+        final ChunkSession victim = byId.size() < maxSessions ? null : shares.victimFor(row.share(), false);
         if (victim != null) {
             victim.session.connection.end(victim.session, FrameConnection.refusalOf(EndReason.EVICTED));
         } else if (byId.size() >= maxSessions) {
@@ -112,6 +112,7 @@ final class TlsChunkSessions implements MessageHandler {
         }
         row.id = host.newSessionId();
         byId.put(row.id, row);
+        shares.update(row, true);
         link.sessionCount(byId.size());
         session.connection.open(session, Math.min(host.maxCommandLength(), MAX_FRAME_LENGTH));
     }

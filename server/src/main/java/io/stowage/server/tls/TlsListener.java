@@ -54,9 +54,6 @@ public final class TlsListener implements AutoCloseable {
     /** A handshake is scheduled this much later for each one that its address has queued, so that others overtake. */
     private static final long HANDSHAKE_TURN_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Other clients' handshakes overtake a chunk's for this long, because no allocation waits for a chunk. */
-    private static final long CHUNK_TURN_NS = TimeUnit.SECONDS.toNanos(10);
-
     /**
      * How long to keep polling after the last work, to catch the next request of a client that sends them in sequence.
      */
@@ -230,12 +227,13 @@ public final class TlsListener implements AutoCloseable {
         channel.parent().config().setAutoRead(connections.makeSpace(caller.acceptedNs()));
 
         final long dueNs = caller.acceptedNs() + queued * HANDSHAKE_TURN_NS;
+        // Other handshakes overtake a chunk's, but not until it times out.
+        final long chunkDueNs = dueNs + host.context().sessions().handshakeTimeoutNs() / 2;
         final DeferredHandshakes.HelloHandler hello = deferred.new HelloHandler();
         final HalfClose halfClose = new HalfClose(
                 caller,
                 connections,
-                task -> handshakeExecutor.execute(
-                        new HandshakeTask(task, hello.isChunk ? dueNs + CHUNK_TURN_NS : dueNs)));
+                task -> handshakeExecutor.execute(new HandshakeTask(task, hello.isChunk ? chunkDueNs : dueNs)));
         final SslHandler tls = new SslHandler(certificates.newEngine(), halfClose);
         // Connections enforces the handshake timeout. On close, wait only briefly for a client that does not read.
         tls.setHandshakeTimeoutMillis(0);

@@ -2,6 +2,8 @@ package io.stowage.server.datagram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.engine.Limits;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +19,14 @@ class DatagramLinkTest {
         link.reply(1, frame, 0, CAPACITY);
 
         assertThat(link.droppedCount()).isOne();
+    }
+
+    @Test
+    void shouldHoldAKeepAliveOfEveryChunk() {
+        final DatagramLink large = new DatagramLink(new Limits(1, 1, 1, 100_000, 1, 1, 1, 1));
+
+        assertThat(IntStream.range(0, 100_000).allMatch(chunk -> large.request(chunk, chunk, frame, 0, 224)))
+                .isTrue();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.AsyncConnect;
 import io.stowage.client.ChunkClient;
+import io.stowage.client.ConnectState;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
 import io.stowage.client.TlsConnector;
@@ -21,6 +22,7 @@ import io.stowage.server.door.DoorHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -138,6 +141,38 @@ class TlsFailoverTest {
         }
     }
 
+    @Test
+    void shouldNotConnectToOtherMembersOnceTheLeaderHasReplied(@TempDir final Path directory) throws IOException {
+        final Authority authority = new Authority(directory);
+        try (Member leader = new Member(0, authority.server());
+                ServerSocketChannel other = ServerSocketChannel.open()) {
+            other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .configureBlocking(false);
+            try (AsyncConnect chunk = StowageClient.asyncConnect(new SessionContext()
+                    .channel("tls:localhost:" + leader.listener.port() + ",localhost:"
+                            + other.socket().getLocalPort())
+                    .tls(new TlsConnector(new TlsFiles(authority.ca(), null, null)))
+                    .role(Role.CHUNK)
+                    .incarnation(1)
+                    .nanoClock(() -> nowNs))) {
+                await(() -> chunk.poll() == null && chunk.state() != ConnectState.AWAIT_PUBLICATION);
+
+                // when the leader is busy
+                leader.freeze.lock();
+                try {
+                    await(leader.freeze::hasQueuedThreads);
+                    advance(1_000);
+                    CloseHelper.close(chunk.poll());
+                } finally {
+                    leader.freeze.unlock();
+                }
+
+                // then
+                assertThat(other.accept()).isNull();
+            }
+        }
+    }
+
     private boolean areAllConnected() {
         return chunks.stream().noneMatch(chunk -> chunk.state() == ChunkState.DISCONNECTED);
     }
@@ -186,7 +221,7 @@ class TlsFailoverTest {
                             new UUID(1, 2),
                             Protocol.IPC_CHANNEL,
                             this,
-                            new DoorHost.ChunkWay(new DatagramLink(), this),
+                            new DoorHost.ChunkWay(new DatagramLink(ctx.limits()), this),
                             LangUtil::rethrowUnchecked));
         }
 

@@ -29,7 +29,7 @@ public final class MemberDatagramListener implements DatagramHost, AutoCloseable
     private final int maxCommandLength;
     private final LongSupplier position;
     private final Wakeups wakeups;
-    private final DatagramLink link = new DatagramLink();
+    private final DatagramLink link;
     private volatile boolean isServing;
     private volatile boolean hasDemand;
     private volatile long newestStream;
@@ -41,6 +41,7 @@ public final class MemberDatagramListener implements DatagramHost, AutoCloseable
         this.member = ctx.memberId();
         this.maxCommandLength = ChunkFeed.maxFrameLength(ctx);
         this.position = position;
+        this.link = new DatagramLink(ctx.limits());
         this.wakeups = ctx.media().wakeups();
     }
 
