@@ -41,6 +41,14 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
     private boolean isCluster;
 
     @Option(
+            names = "--tls",
+            description = "Like --cluster, with TLS, encryption, disk flushes and 100 chunks per node.")
+    private boolean isTls;
+
+    @Option(names = "--extents", description = "Extents to report. Their managers then connect after the chunks.")
+    private long extents;
+
+    @Option(
             names = "--seconds",
             defaultValue = "30",
             description = "Duration of the observation (default: ${DEFAULT-VALUE}).")
@@ -62,8 +70,16 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
     FleetReport measure(final PrintStream progress) {
         return FleetBenchmark.run(
                 quick
-                        ? new FleetOptions(QUICK_CHUNKS, QUICK_MANAGERS, isCluster, QUICK_SECONDS, lateMs, directory)
-                        : new FleetOptions(chunks, managers, isCluster, seconds, lateMs, directory),
+                        ? new FleetOptions(
+                                QUICK_CHUNKS,
+                                QUICK_MANAGERS,
+                                extents,
+                                isCluster,
+                                isTls,
+                                QUICK_SECONDS,
+                                lateMs,
+                                directory)
+                        : new FleetOptions(chunks, managers, extents, isCluster, isTls, seconds, lateMs, directory),
                 progress);
     }
 }

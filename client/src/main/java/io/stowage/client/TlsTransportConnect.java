@@ -30,9 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class TlsTransportConnect implements TransportConnect {
     private static final long HEAD_START_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /**
-     * The delay before a failed connection is tried again. Each attempt costs the member a TLS handshake.
-     */
+    /** The delay before a failed connection is tried again. Each attempt costs the member a TLS handshake. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** The longer retry delay for chunks: there are many of them, and no write waits for their sessions. */

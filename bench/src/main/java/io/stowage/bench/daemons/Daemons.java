@@ -4,6 +4,7 @@ import io.stowage.client.ChunkClient;
 import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkRegistration;
+import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
@@ -16,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import org.agrona.CloseHelper;
 
-/** A fleet of real chunk clients, four per node. One thread polls them all. */
+/** A fleet of real chunk clients. One thread polls them all. */
 public final class Daemons implements AutoCloseable {
     /** The number of chunks on each node. */
     public static final int CHUNKS_PER_NODE = 4;
@@ -27,9 +28,16 @@ public final class Daemons implements AutoCloseable {
     /** The poll interval, well below the keepalive interval of two seconds. */
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** With large nodes, the time per round for those that are connecting, so that the others' keepalives stay on time. */
+    private static final long CONNECTING_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private static final long SERVED_ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final List<ChunkClient> clients = new ArrayList<>();
     private final BitSet acked = new BitSet();
     private final long lateNs;
+    private final int perNode;
+    private final long[] polledNs;
     private long nextRoundNs = System.nanoTime();
     private long polls;
     private long acks;
@@ -37,7 +45,9 @@ public final class Daemons implements AutoCloseable {
     private String lastError = "";
 
     /** Starts connecting. {@code sessions} creates the session settings of a chunk from the number of its node. */
-    public Daemons(final int count, final IntFunction<SessionContext> sessions, final int lateMs) {
+    public Daemons(final int count, final int perNode, final IntFunction<SessionContext> sessions, final int lateMs) {
+        this.perNode = perNode;
+        polledNs = new long[Math.ceilDiv(count, perNode)];
         lateNs = TimeUnit.MILLISECONDS.toNanos(lateMs);
         for (int i = 0; i < count; i++) {
             clients.add(client(i, sessions));
@@ -45,7 +55,7 @@ public final class Daemons implements AutoCloseable {
     }
 
     private ChunkClient client(final int number, final IntFunction<SessionContext> sessions) {
-        final int node = number / CHUNKS_PER_NODE;
+        final int node = number / perNode;
         return ChunkClient.asyncConnect(new ChunkClient.Context()
                 .session(sessions.apply(node).errorHandler(this::onError))
                 .registration(new ChunkRegistration(
@@ -54,7 +64,7 @@ public final class Daemons implements AutoCloseable {
                         "z" + node % 3,
                         "r" + node % 60,
                         "",
-                        FIRST_PORT + number % CHUNKS_PER_NODE,
+                        FIRST_PORT + number % perNode,
                         "",
                         CAPACITY,
                         0))
@@ -79,16 +89,25 @@ public final class Daemons implements AutoCloseable {
         return lastError;
     }
 
-    /** Waits until the next poll is due, then polls each chunk client once. */
+    /** Waits until the next poll is due, then polls the chunk clients. */
     public void round() {
         while (System.nanoTime() - nextRoundNs < 0) {
             LockSupport.parkNanos(nextRoundNs - System.nanoTime());
         }
         final long startNs = System.nanoTime();
-        for (final ChunkClient client : clients) {
-            client.poll();
+        long leftNs = CONNECTING_NS;
+        for (int node = 0; node < polledNs.length; node++) {
+            final int end = Math.min((node + 1) * perNode, clients.size());
+            final boolean isServed = acked.get(node * perNode, end).cardinality() == end - node * perNode
+                    && clients.get(end - 1).state() == ChunkState.ALIVE;
+            final long beginNs = System.nanoTime();
+            if (perNode == CHUNKS_PER_NODE || (isServed ? beginNs - polledNs[node] >= SERVED_ROUND_NS : leftNs > 0)) {
+                clients.subList(node * perNode, end).forEach(ChunkClient::poll);
+                polls += end - node * perNode;
+                polledNs[node] = beginNs;
+                leftNs -= isServed ? 0 : System.nanoTime() - beginNs;
+            }
         }
-        polls += clients.size();
         nextRoundNs = startNs + Math.max(ROUND_NS, System.nanoTime() - startNs) + lateNs;
     }
 
@@ -106,6 +125,8 @@ public final class Daemons implements AutoCloseable {
     }
 
     void resetAcks() {
+        // Consume acknowledgements that a killed server had already sent.
+        clients.forEach(ChunkClient::poll);
         acked.clear();
     }
 

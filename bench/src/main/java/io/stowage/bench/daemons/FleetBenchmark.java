@@ -2,19 +2,26 @@ package io.stowage.bench.daemons;
 
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
+import io.stowage.bench.harness.SelfSigned;
 import io.stowage.bench.harness.ServerProcess;
 import io.stowage.client.SessionContext;
+import io.stowage.client.TlsConnector;
+import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.server.MediaContext;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryMXBean;
-import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * Connects chunk daemons and extent managers, measures their steady-state cost, kills the server, and times their
@@ -23,11 +30,12 @@ import java.util.concurrent.TimeUnit;
 public final class FleetBenchmark {
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
     private static final long OPERATOR_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int CHUNKS_PER_TLS_NODE = 100;
 
     private FleetBenchmark() {}
 
     /** The times until all chunks and all extent managers were connected. */
-    private record Served(long chunksMs, long managersMs) {}
+    private record Served(long chunksMs, long managersMs, long chunkErrors) {}
 
     /**
      * Runs the benchmark.
@@ -39,9 +47,14 @@ public final class FleetBenchmark {
             final Path data = directory.path().resolve("server");
             final Path secrets = directory.path().resolve("secrets");
             SecretsFile.write(secrets, Secrets.generate(new SecureRandom()));
-            try (FleetServer fleet =
-                            options.isCluster() ? new ThreeMembers(data, secrets) : new OneServer(data, secrets);
-                    Managers managers = new Managers(options.managers(), fleet.sessionChannel(), secrets)) {
+            if (options.isTls()) {
+                SelfSigned.make(directory.path());
+            }
+            try (FleetServer fleet = options.isCluster() || options.isTls()
+                            ? new ThreeMembers(data, secrets, options.isTls())
+                            : new OneServer(data, secrets);
+                    Managers managers =
+                            new Managers(options, () -> session(fleet.sessionChannel(), secrets, new HashMap<>(), 0))) {
                 return measure(options, fleet, managers, secrets, progress);
             }
         }
@@ -58,19 +71,18 @@ public final class FleetBenchmark {
         final long descriptorsBefore = server.descriptors();
         final long heapBefore = liveHeapBytes();
         progress.println("connecting " + options.chunks() + " daemons and " + options.managers() + " extent managers");
-        final HealthWatch health = new HealthWatch(operator(fleet, secrets), options.chunks());
-        final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        final BlockingOperator watcher = operator(fleet, secrets);
+        final CompletableFuture<Long> health = inBackground(() -> allHealthyNs(watcher, options.chunks()));
+        final var threads = ManagementFactory.getThreadMXBean();
         final long ownAtBeginNs = threads.getCurrentThreadCpuTime();
         final double processorAtBegin = server.cpuSeconds();
         final long beginNs = System.nanoTime();
-        try (health;
-                Daemons daemons = new Daemons(
-                        options.chunks(),
-                        _ -> new SessionContext()
-                                .channel(fleet.chunkChannel())
-                                .secretsFile(secrets)
-                                .incarnation(1),
-                        options.lateMs())) {
+        final Map<Integer, TlsConnector> nodes = new HashMap<>();
+        try (Daemons daemons = new Daemons(
+                options.chunks(),
+                options.isTls() ? CHUNKS_PER_TLS_NODE : Daemons.CHUNKS_PER_NODE,
+                node -> session(fleet.chunkChannel(), secrets, nodes, node).incarnation(1),
+                options.lateMs())) {
             final Served connected = awaitAll(beginNs, daemons, managers, health);
             final long connectWorkNs = threads.getCurrentThreadCpuTime() - ownAtBeginNs;
             final double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
@@ -83,16 +95,14 @@ public final class FleetBenchmark {
             final double processorBefore = server.cpuSeconds();
             final long logBefore = server.logPosition();
             final long startNs = System.nanoTime();
-            final long statusMs;
-            final long pollNs;
-            try (StatusWatch operator = new StatusWatch(() -> operator(fleet, secrets))) {
-                final long ownBeforeNs = threads.getCurrentThreadCpuTime();
-                do {
-                    daemons.round();
-                } while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(options.seconds()));
-                pollNs = (threads.getCurrentThreadCpuTime() - ownBeforeNs) / Math.max(1, daemons.polls() - pollsBefore);
-                statusMs = operator.longestMs();
-            }
+            final long endNs = startNs + TimeUnit.SECONDS.toNanos(options.seconds());
+            final CompletableFuture<Long> statusMs = inBackground(() -> slowestStatusMs(fleet, secrets, endNs));
+            final long ownBeforeNs = threads.getCurrentThreadCpuTime();
+            do {
+                daemons.round();
+            } while (!statusMs.isDone());
+            final long pollNs =
+                    (threads.getCurrentThreadCpuTime() - ownBeforeNs) / Math.max(1, daemons.polls() - pollsBefore);
             final double elapsed = (System.nanoTime() - startNs) / 1e9;
             final double processorShare = (server.cpuSeconds() - processorBefore) / elapsed;
             final long logBytes = server.logPosition() - logBefore;
@@ -101,6 +111,13 @@ public final class FleetBenchmark {
             final long acks = daemons.acks() - acksBefore;
             final long lost = daemons.lost() - lostBefore;
             final long managersLost = managers.lost() - managersLostBefore;
+            final var scale = inBackground(() -> Optional.ofNullable(
+                    options.isTls() ? ScaleFigures.measure(fleet, operator(fleet, secrets), secrets) : null));
+            while (!scale.isDone()) {
+                daemons.round();
+            }
+            final long servedErrors = daemons.lost() - connected.chunkErrors();
+            final long managersErrors = managers.lost();
             final long heapBytes = liveHeapBytes() - heapBefore;
 
             if (daemons.lost() > 0) {
@@ -109,8 +126,7 @@ public final class FleetBenchmark {
             progress.println("killing the server");
             final long againNs = System.nanoTime();
             fleet.kill();
-            // Consume acknowledgements that the killed server had already sent.
-            daemons.round();
+
             daemons.resetAcks();
             managers.resetReady();
             fleet.restoreService();
@@ -118,7 +134,7 @@ public final class FleetBenchmark {
             return new FleetReport(
                     options.chunks(),
                     options.lateMs(),
-                    TimeUnit.NANOSECONDS.toMillis(health.allHealthyNs() - beginNs),
+                    TimeUnit.NANOSECONDS.toMillis(health.join() - beginNs),
                     lostBefore,
                     TimeUnit.NANOSECONDS.toMillis(connectWorkNs),
                     Math.round(1_000 * (processorBefore - processorAtBegin)),
@@ -138,42 +154,84 @@ public final class FleetBenchmark {
                     connected.managersMs(),
                     managersLost,
                     again.managersMs(),
-                    statusMs);
+                    statusMs.join(),
+                    servedErrors,
+                    managersErrors,
+                    scale.join().orElse(null));
         }
     }
 
-    /** Connects an operator through the server's media driver. */
+    private static SessionContext session(
+            final String channel, final Path secrets, final Map<Integer, TlsConnector> nodes, final int node) {
+        final SessionContext session = new SessionContext().channel(channel).secretsFile(secrets);
+        final TlsFiles files = new TlsFiles(secrets.resolveSibling("tls.crt"), null, null);
+        return channel.startsWith("tls:")
+                ? session.tls(nodes.computeIfAbsent(node, _ -> new TlsConnector(files)))
+                : session;
+    }
+
+    /** Connects an operator over TLS, or through the server's media driver. */
     private static BlockingOperator operator(final FleetServer fleet, final Path secrets) {
         return BlockingOperator.connect(
-                new SessionContext()
-                        .channel(fleet.sessionChannel())
-                        .secretsFile(secrets)
+                session(fleet.sessionChannel(), secrets, new HashMap<>(), 0)
                         .aeronDirectoryName(MediaContext.defaultAeronDirectoryName(fleet.directory()))
                         .connectTimeoutNs(OPERATOR_TIMEOUT_NS),
                 OPERATOR_TIMEOUT_NS);
     }
 
+    /** Runs a task on its own thread, so that it neither delays the daemons nor waits for them. */
+    private static <T> CompletableFuture<T> inBackground(final Supplier<T> task) {
+        return CompletableFuture.supplyAsync(task, Thread.ofPlatform().daemon()::start);
+    }
+
+    private static long allHealthyNs(final BlockingOperator operator, final int chunks) {
+        try (operator) {
+            while (operator.status().healthy() < chunks) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+            }
+            return System.nanoTime();
+        }
+    }
+
+    /** Connects an operator and queries the status every five seconds, until the given time. */
+    private static long slowestStatusMs(final FleetServer fleet, final Path secrets, final long endNs) {
+        long longestNs = 0;
+        for (long beginNs = System.nanoTime(); beginNs - endNs < 0; beginNs = System.nanoTime()) {
+            try (BlockingOperator operator = operator(fleet, secrets)) {
+                operator.status();
+            }
+            longestNs = Math.max(longestNs, System.nanoTime() - beginNs);
+            LockSupport.parkNanos(Math.min(TimeUnit.SECONDS.toNanos(5), endNs - System.nanoTime()));
+        }
+        return TimeUnit.NANOSECONDS.toMillis(longestNs);
+    }
+
     private static long liveHeapBytes() {
-        final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        final var memory = ManagementFactory.getMemoryMXBean();
         memory.gc();
         return memory.getHeapMemoryUsage().getUsed();
     }
 
     private static Served awaitAll(
-            final long startNs, final Daemons daemons, final Managers managers, final HealthWatch health) {
+            final long startNs, final Daemons daemons, final Managers managers, final CompletableFuture<Long> health) {
         long chunksMs = -1;
         long managersMs = -1;
-        while (chunksMs < 0 || managersMs < 0 || !health.areAllHealthy()) {
+        long chunkErrors = 0;
+        while (chunksMs < 0 || managersMs < 0 || !health.isDone()) {
             daemons.round();
             final long elapsedNs = System.nanoTime() - startNs;
             if (elapsedNs > TIMEOUT_NS) {
                 throw new BenchException("after five minutes, only " + daemons.ackedCount() + " daemons and "
                         + managers.readyCount() + " extent managers are served");
             }
+            chunkErrors = chunksMs < 0 ? daemons.lost() : chunkErrors;
+            if (daemons.areAllAcked()) {
+                managers.isStarted = true;
+            }
             chunksMs = chunksMs < 0 && daemons.areAllAcked() ? TimeUnit.NANOSECONDS.toMillis(elapsedNs) : chunksMs;
             managersMs =
                     managersMs < 0 && managers.areAllReady() ? TimeUnit.NANOSECONDS.toMillis(elapsedNs) : managersMs;
         }
-        return new Served(chunksMs, managersMs);
+        return new Served(chunksMs, managersMs, chunkErrors);
     }
 }

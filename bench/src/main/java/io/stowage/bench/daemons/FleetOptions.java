@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Options of the fleet benchmark.
  *
- * @param chunks the number of chunk daemons, each with its own socket.
- * @param managers the number of extent managers, each with an Aeron session.
+ * @param chunks the number of chunk daemons.
+ * @param managers the number of extent managers.
  * @param isCluster whether to use three members instead of one server.
  * @param seconds the duration of the steady-state measurement.
  * @param lateMs a delay added to each polling round of the daemons.
@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 public record FleetOptions(
         int chunks,
         int managers,
+        long extents,
         boolean isCluster,
+        boolean isTls,
         int seconds,
         int lateMs,
         @Nullable Path directory) {}

@@ -2,6 +2,7 @@ package io.stowage.bench.daemons;
 
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.ReportText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Results of the fleet benchmark, which has three phases: connecting, steady state, and reconnecting after a kill.
@@ -26,6 +27,8 @@ import io.stowage.bench.output.ReportText;
  * @param managersLost extent manager sessions lost in the steady state.
  * @param managersAgainMs the time from the kill until all extent managers had reconnected.
  * @param statusMs the longest time for an operator to connect and query the status.
+ * @param servedErrors the daemons' errors from when all were acknowledged until the kill.
+ * @param managersErrors the extent managers' errors until the kill. An election would cause both kinds.
  */
 public record FleetReport(
         int chunks,
@@ -50,7 +53,10 @@ public record FleetReport(
         long managersConnectMs,
         long managersLost,
         long managersAgainMs,
-        long statusMs)
+        long statusMs,
+        long servedErrors,
+        long managersErrors,
+        @Nullable ScaleFigures scale)
         implements Report {
 
     @Override
@@ -73,8 +79,15 @@ public record FleetReport(
         out.value("server: log growth", "%,d KiB/s", logBytesPerSecond >> 10);
         out.value("all reconnected after kill -9", "%,d ms", againMs);
         out.value("slowest status query", "%,d ms", statusMs);
+        out.value("errors of daemons after all were served", "%,d", servedErrors);
+        if (scale != null) {
+            out.value("stowage status", "%,d ms", scale.statusCommandMs());
+            out.value("snapshot pause", "%,d ms", scale.snapshotPauseMs());
+            out.value("leader: PSS", "%,d MiB", scale.pssBytes() >> 20);
+        }
         if (managers > 0) {
             out.value("extent managers", "%,d", managers);
+            out.value("extent managers: errors before the kill", "%,d", managersErrors);
             out.value("extent managers: all connected after", "%,d ms", managersConnectMs);
             out.value("extent managers: sessions lost", "%,d", managersLost);
             out.value("extent managers: all reconnected after kill -9", "%,d ms", managersAgainMs);

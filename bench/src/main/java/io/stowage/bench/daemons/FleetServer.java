@@ -29,7 +29,7 @@ interface FleetServer extends AutoCloseable {
     void kill();
 
     /** Restarts a standalone server after {@link #kill}. Does nothing for a cluster, which fails over by itself. */
-    void restoreService();
+    default void restoreService() {}
 
     @Override
     void close();

@@ -6,35 +6,38 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.client.ExtentManagerClient;
 import io.stowage.client.SessionContext;
+import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ReserveAction;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.Tier;
 import io.stowage.server.CrowdedDriver;
 import io.stowage.server.IdleStrategyKind;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Real extent manager clients with UDP sessions, which share a media driver and a background thread. Only a few dozen
+ * Real extent manager clients , which share a media driver and a background thread. Only a few dozen
  * connect at a time, because they would otherwise queue at the shared driver, unlike separate processes.
  */
 final class Managers implements Agent, AutoCloseable {
     private static final int CONNECTING_AT_ONCE = 32;
     private static final int TERM_LENGTH = 64 << 10;
 
-    /**
-     * The expected number of entries in a client's space usage table. It is small, because these clients have no
-     * extents.
-     */
-    private static final int ROWS = 16;
+    private static final int MIN_ROWS = 16;
+    private static final long SEGMENT_BYTES = 128 << 20;
 
     private static final long PAUSE_MS = 10;
     private static final long DRIVER_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
@@ -45,8 +48,11 @@ final class Managers implements Agent, AutoCloseable {
     private final AtomicIntegerArray served;
     private final AtomicLong lost = new AtomicLong();
     private final AgentRunner runner;
+    volatile boolean isStarted;
 
-    Managers(final int count, final String channel, final Path secrets) {
+    Managers(final FleetOptions options, final Supplier<SessionContext> sessions) {
+        final int count = options.managers();
+        isStarted = options.extents() == 0;
         served = new AtomicIntegerArray(count);
         driver = CrowdedDriver.launch(new MediaDriver.Context()
                 .aeronDirectoryName(CommonContext.generateRandomDirName())
@@ -66,15 +72,15 @@ final class Managers implements Agent, AutoCloseable {
         for (int i = 0; i < count; i++) {
             final int number = i;
             clients.add(ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
-                    .expectedRows(ROWS)
-                    .session(new SessionContext()
+                    .ledger(ledger(3 * options.extents() / count, options.chunks()))
+                    .session(sessions.get()
                             .aeron(aeron)
-                            .channel(channel)
-                            .secretsFile(secrets)
                             .senderId(number + 1)
                             .incarnation(1)
                             .errorHandler(error -> lost.incrementAndGet()))
                     .listener(new ExtentListener() {
+                        private boolean owesReport = options.extents() > 0;
+
                         @Override
                         public ReserveAction onReserved(
                                 final long correlationId,
@@ -85,12 +91,29 @@ final class Managers implements Agent, AutoCloseable {
 
                         @Override
                         public void onReady(final long version) {
+                            served.set(number, owesReport ? 0 : 1);
+                        }
+
+                        @Override
+                        public void onReported(final long version, final long rows, final long position) {
+                            owesReport = false;
                             served.set(number, 1);
                         }
                     })));
         }
         runner = new AgentRunner(new SleepingMillisIdleStrategy(PAUSE_MS), Throwable::printStackTrace, null, this);
         AgentRunner.startOnThread(runner);
+    }
+
+    /** Spreads thick segments evenly over all chunks. */
+    private static ExtentLedger ledger(final long segments, final int chunks) {
+        final int spaceClass = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+        final ExtentLedger ledger = new ExtentLedger((int) Math.max(MIN_ROWS, Math.min(segments, chunks)));
+        for (int i = 0; i < Math.min(segments, chunks); i++) {
+            final int held = (int) Math.ceilDiv(segments - i, chunks);
+            ledger.preload(i + 1, spaceClass, held, held * SEGMENT_BYTES, 0, 0);
+        }
+        return ledger;
     }
 
     /**
@@ -101,7 +124,7 @@ final class Managers implements Agent, AutoCloseable {
     public int doWork() {
         int connecting = 0;
         for (final ExtentManagerClient client : clients) {
-            if (client.isReady() || connecting++ < CONNECTING_AT_ONCE) {
+            if (isStarted && (client.isReady() || connecting++ < CONNECTING_AT_ONCE)) {
                 client.poll();
             }
         }
@@ -119,17 +142,11 @@ final class Managers implements Agent, AutoCloseable {
     }
 
     int readyCount() {
-        int count = 0;
-        for (int i = 0; i < served.length(); i++) {
-            count += served.get(i);
-        }
-        return count;
+        return IntStream.range(0, served.length()).map(served::get).sum();
     }
 
     void resetReady() {
-        for (int i = 0; i < served.length(); i++) {
-            served.set(i, 0);
-        }
+        IntStream.range(0, served.length()).forEach(i -> served.set(i, 0));
     }
 
     /** Returns the number of lost sessions and failed connection attempts. */

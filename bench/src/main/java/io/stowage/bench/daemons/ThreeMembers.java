@@ -3,9 +3,12 @@ package io.stowage.bench.daemons;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.Ports;
 import io.stowage.bench.harness.ServerProcess;
+import io.stowage.engine.Limits;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.EncryptionMode;
+import io.stowage.server.config.Key;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.session.SecretsFile;
 import java.nio.file.Path;
@@ -28,21 +31,23 @@ final class ThreeMembers implements FleetServer {
     private final String members;
     private final List<ServerProcess> running = new ArrayList<>();
     private final ServerProcess leader;
+    private final boolean isTls;
 
-    ThreeMembers(final Path root, final Path secrets) {
+    ThreeMembers(final Path root, final Path secrets, final boolean isTls) {
+        this.isTls = isTls;
         this.root = root;
         members = Ports.members(MEMBERS);
         for (int member = 0; member < MEMBERS; member++) {
             final Path home = root.resolve("member-" + member);
             running.add(FleetServer.start(
-                    home, ThreeMembers.class, home.toString(), members, Integer.toString(member), secrets.toString()));
+                    home, ThreeMembers.class, home.toString(), members, "" + member, "" + secrets, "" + isTls));
         }
         leader = awaitLeader();
     }
 
     /**
-     * Runs a cluster member in the child JVM. The arguments are the data directory, the member list, the member id and
-     * the secrets file.
+     * Runs a cluster member in the child JVM. The arguments are the data directory, the member list, the member id,
+     * the secrets file, and whether to use the TLS files next to it.
      */
     public static void main(final String[] args) {
         final ClusterMemberContext context = new ClusterMemberContext()
@@ -50,8 +55,19 @@ final class ThreeMembers implements FleetServer {
                 .clusterId(CLUSTER)
                 .members(args[1])
                 .memberId(Integer.parseInt(args[2]))
-                .syncLevel(SyncLevel.PROCESS)
                 .secrets(SecretsFile.read(Path.of(args[3])));
+        if (Boolean.parseBoolean(args[4])) {
+            context.encryption(EncryptionMode.REQUIRED)
+                    .limits(Limits.defaults().max(new Limits(1, 1, 1, 131_072, 1_024, 16_000_000, 4_000_000, 1)))
+                    .config()
+                    .set(
+                            Key.TLS_ENDPOINT,
+                            context.members().member(context.memberId()).ingress())
+                    .set(Key.TLS_CERTIFICATE, "../../tls.crt")
+                    .set(Key.TLS_KEY, "../../tls.key");
+        } else {
+            context.syncLevel(SyncLevel.PROCESS);
+        }
         ServerProcess.serve(
                 () -> ClusterMember.launch(context), member -> member.isLeader() ? member.position() : NOT_LEADING);
     }
@@ -71,17 +87,17 @@ final class ThreeMembers implements FleetServer {
 
     @Override
     public String chunkChannel() {
-        return MemberEndpoints.parse(members).datagramChannel();
+        return isTls ? sessionChannel() : MemberEndpoints.parse(members).datagramChannel();
     }
 
     @Override
     public String sessionChannel() {
-        return "cluster:" + members;
+        return isTls ? "tls:" + members.replaceAll("\\d=", "") : "cluster:" + members;
     }
 
     @Override
     public Path directory() {
-        return root.resolve("member-0");
+        return root.resolve("member-" + (isTls ? running.indexOf(leader) : 0));
     }
 
     @Override
@@ -95,10 +111,6 @@ final class ThreeMembers implements FleetServer {
         running.remove(leader);
         leader.close();
     }
-
-    /** Does nothing, because the remaining members elect a leader. */
-    @Override
-    public void restoreService() {}
 
     @Override
     public void close() {

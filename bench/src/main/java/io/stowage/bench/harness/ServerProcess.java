@@ -106,6 +106,10 @@ public final class ServerProcess implements AutoCloseable {
         return Processes.residentBytes(process);
     }
 
+    public long proportionalBytes() {
+        return Processes.proportionalBytes(process);
+    }
+
     /** Returns the number of open file descriptors. */
     public long descriptors() {
         try (Stream<Path> open = Files.list(Path.of("/proc/" + pid(), "fd"))) {

@@ -54,6 +54,7 @@ final class StowageContender implements Contender {
         final Map<Integer, TlsConnector> nodes = new HashMap<>();
         final Daemons daemons = new Daemons(
                 CHUNKS,
+                Daemons.CHUNKS_PER_NODE,
                 node -> cluster.session("agent")
                         .tls(nodes.computeIfAbsent(node, _ -> cluster.connector("agent")))
                         .incarnation(incarnation),
