@@ -36,6 +36,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private final Consumer<JournalFailedException> journalFailed;
     private final PeriodicTask task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, this::onError);
     private long nextPosition;
+    private boolean isExpiryDue = true;
     private long nextEarlyNs = System.nanoTime();
 
     /** Publishes a snapshot, unless {@code progress} throws. */
@@ -72,6 +73,10 @@ public final class SnapshotSchedule implements AutoCloseable {
     }
 
     private void check() {
+        if (isExpiryDue) {
+            isExpiryDue = false;
+            EarlierJournals.expire(home, settings, store.newestPosition());
+        }
         final boolean isEarly = System.nanoTime() - nextEarlyNs >= 0 && isWantedEarly.getAsBoolean();
         if (isEarly || position.getAsLong() >= nextPosition) {
             nextPosition = position.getAsLong() + settings.intervalBytes();
@@ -123,6 +128,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     }
 
     private void prune() {
+        isExpiryDue = true;
         final long needed = store.prune(settings.keep());
         final int removed =
                 JournalRetention.remove(home, needed, settings.journalKeepBytes(), settings.journalKeepMs());

@@ -8,6 +8,8 @@ import static io.stowage.server.cluster.MemberDirectories.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.NodeStateFile;
+import io.stowage.engine.Limits;
+import io.stowage.server.ServerSummary;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.cluster.log.LogCopySource;
@@ -17,7 +19,10 @@ import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.config.EncryptionMode;
 import io.stowage.server.encryption.MemberEncryption;
+import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.snapshot.SnapshotMaker;
+import io.stowage.server.snapshot.SnapshotStore;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -121,7 +126,7 @@ class MemberJoinTest {
     @Tag("long")
     void shouldFetchTheStateIfItStartsFarBehind() {
         try (TestCluster cluster = start()) {
-            cluster.stop(2);
+            final ServerSummary before = cluster.stop(2);
             createPool(cluster, "missed");
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 while (cluster.awaitLeader().commitPosition() < 66 << 20) {
@@ -134,7 +139,12 @@ class MemberJoinTest {
             cluster.start(2);
 
             awaitCaughtUp(cluster, 2);
-            assertThat(cluster.directoryOf(2)).isDirectoryContaining("glob:**/journal.before-*");
+            final long fetched = new SnapshotStore(cluster.directoryOf(2)).newestPosition();
+            final Path earlier = cluster.directoryOf(2).resolve("journal.before-" + fetched);
+            assertThat(new SnapshotMaker(earlier, Limits.small())
+                            .make(ReplayProgress.NONE)
+                            .stateHash())
+                    .isEqualTo(before.stateHash());
             cluster.stop(0);
             assertThat(pools(cluster)).contains("first", "missed");
         }

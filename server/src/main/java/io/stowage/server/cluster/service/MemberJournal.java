@@ -10,6 +10,7 @@ import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.JournalReader;
 import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.snapshot.DiskSpace;
+import io.stowage.server.snapshot.EarlierJournals;
 import io.stowage.server.snapshot.SnapshotException;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
@@ -105,7 +106,7 @@ public final class MemberJournal implements AutoCloseable {
                     begin,
                     end,
                     position,
-                    Journal.setAside(lock, position));
+                    end < position ? EarlierJournals.keep(lock, position) : Journal.setAside(lock, position));
             opened = open(settings.get(), position);
             journal = opened;
         }
