@@ -16,23 +16,23 @@ final class FleetJson {
     private FleetJson() {}
 
     static Map<String, @Nullable Object> of(final Fleet fleet) {
-        return Json.object(
-                "pools",
-                fleet.pools().stream()
-                        .map(pool -> List.of(pool.pool(), pool.name()))
-                        .toList(),
-                "nodes",
-                fleet.nodes().stream()
-                        .map(node -> List.of(
-                                node.node(),
-                                fleet.nodeName(node.node()),
-                                node.dataIp(),
-                                node.zone(),
-                                node.rack(),
-                                node.brick()))
-                        .toList(),
-                "chunks",
-                fleet.chunks().stream().map(FleetJson::row).toList());
+        return Json.with(
+                        "pools",
+                        fleet.pools().stream()
+                                .map(pool -> List.of(pool.pool(), pool.name()))
+                                .toList())
+                .with(
+                        "nodes",
+                        fleet.nodes().stream()
+                                .map(node -> List.of(
+                                        node.node(),
+                                        fleet.nodeName(node.node()),
+                                        node.dataIp(),
+                                        node.zone(),
+                                        node.rack(),
+                                        node.brick()))
+                                .toList())
+                .with("chunks", fleet.chunks().stream().map(FleetJson::row).toList());
     }
 
     private static List<Object> row(final ChunkRow chunk) {

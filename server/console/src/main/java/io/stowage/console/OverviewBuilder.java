@@ -69,28 +69,20 @@ final class OverviewBuilder implements Supplier<Overview> {
                 + (members == null
                         ? ""
                         : "; seen by " + members.name() + (view.isLeading() ? ", the leader" : ", a follower"));
-        final Map<String, @Nullable Object> cluster = Json.object(
-                "id",
-                counts.clusterId(),
-                "time",
-                counts.timeMs(),
-                "pools",
-                snapshot.pools(),
-                "tiers",
-                snapshot.tiers(),
-                "locality",
-                snapshot.locality(),
-                "atRisk",
-                snapshot.atRisk(),
-                "moves",
-                snapshot.moves(),
-                "members",
-                snapshot.members(
-                        host instanceof ClusterMemberContext member
-                                ? member.members().ids()
-                                : List.of()),
-                "fleet",
-                FleetJson.of(snapshot.fleet()));
+        final Map<String, @Nullable Object> cluster = Json.with("id", counts.clusterId())
+                .with("time", counts.timeMs())
+                .with("pools", snapshot.pools())
+                .with("tiers", snapshot.tiers())
+                .with("locality", snapshot.locality())
+                .with("atRisk", snapshot.atRisk())
+                .with("moves", snapshot.moves())
+                .with(
+                        "members",
+                        snapshot.members(
+                                host instanceof ClusterMemberContext member
+                                        ? member.members().ids()
+                                        : List.of()))
+                .with("fleet", FleetJson.of(snapshot.fleet()));
         return overview(
                 Verdict.of(diagnosis, snapshot.fleet()),
                 about,

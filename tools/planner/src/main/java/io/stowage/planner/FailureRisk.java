@@ -153,22 +153,13 @@ record FailureRisk(
                 Json.object("extentBytes", risk.extentBytes, "contradicted", risk.isContradicted);
         final StoredExtents extents = risk.extents;
         if (extents != null) {
-            assumed.putAll(Json.object(
-                    "extents",
-                    extents.count(),
-                    "segments",
-                    extents.width(),
-                    "toleratedFailures",
-                    extents.tolerated(),
-                    "toleranceFrom",
-                    extents.source()));
+            assumed.putAll(Json.with("extents", extents.count())
+                    .with("segments", extents.width())
+                    .with("toleratedFailures", extents.tolerated())
+                    .with("toleranceFrom", extents.source()));
         }
-        return Json.object(
-                "nodes",
-                risk.nodes == null ? null : risk.nodes.json(),
-                "disks",
-                risk.disks == null ? null : risk.disks.json(),
-                "assumed",
-                assumed);
+        return Json.with("nodes", risk.nodes == null ? null : risk.nodes.json())
+                .with("disks", risk.disks == null ? null : risk.disks.json())
+                .with("assumed", assumed);
     }
 }

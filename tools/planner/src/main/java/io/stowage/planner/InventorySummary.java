@@ -206,27 +206,16 @@ public record InventorySummary(
     }
 
     private static Map<String, @Nullable Object> json(final Disk disk) {
-        return Json.object(
-                "name",
-                disk.name(),
-                "node",
-                disk.place().node(),
-                "rack",
-                emptyToNull(disk.place().rack()),
-                "zone",
-                emptyToNull(disk.place().zone()),
-                "class",
-                emptyToNull(disk.deviceClass()),
-                "capacityBytes",
-                disk.capacityBytes(),
-                "usedBytes",
-                disk.usedBytes() == Disk.UNKNOWN ? null : disk.usedBytes(),
-                "metadataBytes",
-                disk.metadataBytes(),
-                "state",
-                disk.state(),
-                "estimated",
-                disk.isEstimated());
+        return Json.with("name", disk.name())
+                .with("node", disk.place().node())
+                .with("rack", emptyToNull(disk.place().rack()))
+                .with("zone", emptyToNull(disk.place().zone()))
+                .with("class", emptyToNull(disk.deviceClass()))
+                .with("capacityBytes", disk.capacityBytes())
+                .with("usedBytes", disk.usedBytes() == Disk.UNKNOWN ? null : disk.usedBytes())
+                .with("metadataBytes", disk.metadataBytes())
+                .with("state", disk.state())
+                .with("estimated", disk.isEstimated());
     }
 
     private static @Nullable String emptyToNull(final String name) {

@@ -92,16 +92,10 @@ record LossEstimate(
     }
 
     Map<String, @Nullable Object> json() {
-        return Json.object(
-                "failures",
-                failures,
-                "population",
-                population,
-                "probability",
-                probability,
-                "probabilityIfSpreadOverRacks",
-                probabilityIfSpreadOverRacks,
-                "expectedLostBytes",
-                (long) Math.ceil(expectedBytes));
+        return Json.with("failures", failures)
+                .with("population", population)
+                .with("probability", probability)
+                .with("probabilityIfSpreadOverRacks", probabilityIfSpreadOverRacks)
+                .with("expectedLostBytes", (long) Math.ceil(expectedBytes));
     }
 }

@@ -147,16 +147,10 @@ record LossRisk(Verdict verdict, long leastLostBytes, long mostLostBytes, long d
     }
 
     Map<String, @Nullable Object> json() {
-        return Json.object(
-                "lostForGood",
-                verdict,
-                "leastLostBytes",
-                leastLostBytes,
-                "mostLostBytes",
-                mostLostBytes,
-                "degradedBytes",
-                degradedBytes,
-                "net",
-                isNet);
+        return Json.with("lostForGood", verdict)
+                .with("leastLostBytes", leastLostBytes)
+                .with("mostLostBytes", mostLostBytes)
+                .with("degradedBytes", degradedBytes)
+                .with("net", isNet);
     }
 }

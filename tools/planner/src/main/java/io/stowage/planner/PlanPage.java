@@ -20,13 +20,9 @@ record PlanPage(InventorySummary summary, List<PoolFigures> today) implements Pa
 
     @Override
     public Map<String, @Nullable Object> json() {
-        return Json.object(
-                "understood",
-                summary.json(),
-                "today",
-                today.stream().map(this::json).toList(),
-                "riskEstimate",
-                FailureRisk.json(FailureRisk.ofCluster(today, summary)));
+        return Json.with("understood", summary.json())
+                .with("today", today.stream().map(this::json).toList())
+                .with("riskEstimate", FailureRisk.json(FailureRisk.ofCluster(today, summary)));
     }
 
     private Map<String, @Nullable Object> json(final PoolFigures pool) {

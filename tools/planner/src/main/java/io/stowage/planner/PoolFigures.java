@@ -149,67 +149,43 @@ record PoolFigures(
 
     /** Returns the figures as JSON. The space for new user data is null unless the redundancy is known. */
     Map<String, @Nullable Object> json(final @Nullable Redundancy redundancy) {
-        return Json.object(
-                "pool",
-                headroom.name(),
-                "tier",
-                headroom.tier(),
-                "diskCount",
-                diskCount,
-                "capacityBytes",
-                headroom.capacityBytes(),
-                "usedBytes",
-                headroom.allocatedBytes(),
-                "fullestPpm",
-                fullestPpm,
-                "fullest",
-                fullestName,
-                "emptiestPpm",
-                emptiestPpm,
-                "newBytes",
-                headroom.newBytes(),
-                "newNetBytes",
-                redundancy == null ? null : redundancy.netBytes(headroom.newBytes()),
-                "keptBytes",
-                headroom.keptBytes(),
-                "taking",
-                Json.object(
-                        "disks",
-                        headroom.chunks(),
-                        "nodes",
-                        headroom.nodes(),
-                        "racks",
-                        headroom.racks(),
-                        "zones",
-                        headroom.zones()),
-                "losable",
-                Json.object(
-                        "disks",
-                        headroom.losableChunks(),
-                        "nodes",
-                        headroom.losableNodes(),
-                        "racks",
-                        headroom.losableRacks(),
-                        "zones",
-                        headroom.losableZones()),
-                "assumedSpread",
-                Json.object(
-                        "nodes",
-                        headroom.nodes(),
-                        "racks",
-                        headroom.racks(),
-                        "zones",
-                        headroom.zones(),
-                        "contradicted",
-                        contradictsAssumption()),
-                "survival",
-                reported == null ? null : SafetyJson.pool(reported),
-                "worstLoss",
-                Json.object(
-                        "domain", worst.domain(),
-                        "at", worstName,
-                        "heldBytes", worst.heldBytes(),
-                        "rebuiltBytes", worst.rebuiltBytes(),
-                        "missingBytes", worst.missingBytes()));
+        return Json.with("pool", headroom.name())
+                .with("tier", headroom.tier())
+                .with("diskCount", diskCount)
+                .with("capacityBytes", headroom.capacityBytes())
+                .with("usedBytes", headroom.allocatedBytes())
+                .with("fullestPpm", fullestPpm)
+                .with("fullest", fullestName)
+                .with("emptiestPpm", emptiestPpm)
+                .with("newBytes", headroom.newBytes())
+                .with("newNetBytes", redundancy == null ? null : redundancy.netBytes(headroom.newBytes()))
+                .with("keptBytes", headroom.keptBytes())
+                .with(
+                        "taking",
+                        Json.with("disks", headroom.chunks())
+                                .with("nodes", headroom.nodes())
+                                .with("racks", headroom.racks())
+                                .with("zones", headroom.zones()))
+                .with(
+                        "losable",
+                        Json.with("disks", headroom.losableChunks())
+                                .with("nodes", headroom.losableNodes())
+                                .with("racks", headroom.losableRacks())
+                                .with("zones", headroom.losableZones()))
+                .with(
+                        "assumedSpread",
+                        Json.with("nodes", headroom.nodes())
+                                .with("racks", headroom.racks())
+                                .with("zones", headroom.zones())
+                                .with("contradicted", contradictsAssumption()))
+                .with("survival", reported == null ? null : SafetyJson.pool(reported))
+                .with(
+                        "worstLoss",
+                        Json.object(
+                                "domain", worst.domain(),
+                                "at", worstName,
+                                "heldBytes", worst.heldBytes(),
+                                "rebuiltBytes", worst.rebuiltBytes(),
+                                "missingBytes", worst.missingBytes()));
     }
 }

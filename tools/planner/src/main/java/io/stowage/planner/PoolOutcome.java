@@ -35,44 +35,24 @@ record PoolOutcome(
     Map<String, @Nullable Object> json(final InventorySummary summary, final LocalDate today) {
         final Redundancy redundancy = summary.redundancy();
         final LossRisk risk = moves.risk();
-        return Json.object(
-                "pool",
-                before.headroom().name(),
-                "tier",
-                before.headroom().tier(),
-                "feasible",
-                moves.isFeasible(),
-                "tight",
-                moves.isTight(),
-                "missingBytes",
-                moves.missingBytes(),
-                "missingNodes",
-                moves.missingNodes(),
-                "lessSpread",
-                moves.isLessSpread(),
-                "completedBytes",
-                moves.missingCopyBytes(),
-                "rebuiltBytes",
-                moves.rebuiltBytes(),
-                "drainedBytes",
-                moves.drainedBytes(),
-                "balancedBytes",
-                moves.balancedBytes(),
-                "busiestBytes",
-                moves.isFeasible() ? moves.busiestBytes() : null,
-                "estimatedSeconds",
-                moves.isFeasible() ? seconds : null,
-                "loss",
-                risk == null ? null : risk.json(),
-                "riskEstimate",
-                FailureRisk.json(riskAfter(summary)),
-                "roomDays",
-                days,
-                "roomUntil",
-                until(today),
-                "before",
-                before.json(redundancy),
-                "after",
-                after == null ? null : after.json(redundancy));
+        return Json.with("pool", before.headroom().name())
+                .with("tier", before.headroom().tier())
+                .with("feasible", moves.isFeasible())
+                .with("tight", moves.isTight())
+                .with("missingBytes", moves.missingBytes())
+                .with("missingNodes", moves.missingNodes())
+                .with("lessSpread", moves.isLessSpread())
+                .with("completedBytes", moves.missingCopyBytes())
+                .with("rebuiltBytes", moves.rebuiltBytes())
+                .with("drainedBytes", moves.drainedBytes())
+                .with("balancedBytes", moves.balancedBytes())
+                .with("busiestBytes", moves.isFeasible() ? moves.busiestBytes() : null)
+                .with("estimatedSeconds", moves.isFeasible() ? seconds : null)
+                .with("loss", risk == null ? null : risk.json())
+                .with("riskEstimate", FailureRisk.json(riskAfter(summary)))
+                .with("roomDays", days)
+                .with("roomUntil", until(today))
+                .with("before", before.json(redundancy))
+                .with("after", after == null ? null : after.json(redundancy));
     }
 }

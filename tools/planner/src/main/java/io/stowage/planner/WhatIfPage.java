@@ -20,7 +20,7 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
     public Object json() {
 
         final Growth growth = forecast.growth();
-        final Map<String, @Nullable Object> json = Json.object(
+        final Map<String, @Nullable Object> json = Json.with(
                 "whatIf",
                 Json.object(
                         "verdict", verdict(),
@@ -30,13 +30,9 @@ public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
                         "growth",
                                 growth == null
                                         ? null
-                                        : Json.object(
-                                                "netBytesPerDay",
-                                                growth.netBytesPerDay(),
-                                                "rawBytesPerDay",
-                                                growth.rawBytesPerDay(),
-                                                "from",
-                                                forecast.today()),
+                                        : Json.with("netBytesPerDay", growth.netBytesPerDay())
+                                                .with("rawBytesPerDay", growth.rawBytesPerDay())
+                                                .with("from", forecast.today()),
                         "pools",
                                 forecast.pools().stream()
                                         .map(pool -> pool.json(today.summary(), forecast.today()))

@@ -23,35 +23,21 @@ record AuditPage(AuditTrail trail, List<AuditRow> rows) implements Page {
 
     @Override
     public Object json() {
-        return Json.object(
-                "changesSinceMs",
-                trail.changesSinceMs(),
-                "refusalsSinceMs",
-                trail.refusalsSinceMs(),
-                "entries",
-                rows.stream().map(AuditPage::entry).toList());
+        return Json.with("changesSinceMs", trail.changesSinceMs())
+                .with("refusalsSinceMs", trail.refusalsSinceMs())
+                .with("entries", rows.stream().map(AuditPage::entry).toList());
     }
 
     private static Object entry(final AuditRow row) {
-        return Json.object(
-                "position",
-                row.position(),
-                "timeMs",
-                row.timeMs(),
-                "name",
-                row.name(),
-                "role",
-                row.role(),
-                "address",
-                row.address(),
-                "command",
-                row.command(),
-                "details",
-                row.details(),
-                "result",
-                row.result(),
-                "reason",
-                row.reason());
+        return Json.with("position", row.position())
+                .with("timeMs", row.timeMs())
+                .with("name", row.name())
+                .with("role", row.role())
+                .with("address", row.address())
+                .with("command", row.command())
+                .with("details", row.details())
+                .with("result", row.result())
+                .with("reason", row.reason());
     }
 
     @Override

@@ -7,10 +7,8 @@ import io.stowage.common.text.Json;
 import io.stowage.server.health.DiskHealthText;
 import io.stowage.server.health.Fleet;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The disk health section at the end of a command's output. Chunks that report no disk health are omitted. */
 public record DiskLines(List<DiskRow> disks, Fleet fleet) {
@@ -32,41 +30,24 @@ public record DiskLines(List<DiskRow> disks, Fleet fleet) {
                 + (disk.ailment() == Ailment.NONE ? "" : "\n  do: " + DiskHealthText.advice(disk, fleet));
     }
 
-    public List<Map<String, @Nullable Object>> json() {
+    public List<Json.Fields> json() {
         return disks.stream()
-                .map(disk -> Json.object(
-                        "chunk",
-                        disk.chunk(),
-                        "name",
-                        disk.name(),
-                        "score",
-                        disk.score(),
-                        "deservedScore",
-                        disk.deservedScore(),
-                        "ailment",
-                        disk.ailment(),
-                        "latencyMicros",
-                        disk.latencyMicros(),
-                        "peersLatencyMicros",
-                        disk.peersLatencyMicros(),
-                        "warnings",
-                        disk.warnings() & 0xFF,
-                        "extendedWarnings",
-                        disk.extendedWarnings(),
-                        "sparePercent",
-                        disk.sparePercent(),
-                        "wearPercent",
-                        disk.wearPercent(),
-                        "mediaErrors",
-                        disk.mediaErrors(),
-                        "kelvin",
-                        disk.kelvin(),
-                        "linkMegabits",
-                        disk.linkMegabits(),
-                        "linkBestMegabits",
-                        disk.linkBestMegabits(),
-                        "text",
-                        DiskHealthText.of(disk, fleet)))
+                .map(disk -> Json.with("chunk", disk.chunk())
+                        .with("name", disk.name())
+                        .with("score", disk.score())
+                        .with("deservedScore", disk.deservedScore())
+                        .with("ailment", disk.ailment())
+                        .with("latencyMicros", disk.latencyMicros())
+                        .with("peersLatencyMicros", disk.peersLatencyMicros())
+                        .with("warnings", disk.warnings() & 0xFF)
+                        .with("extendedWarnings", disk.extendedWarnings())
+                        .with("sparePercent", disk.sparePercent())
+                        .with("wearPercent", disk.wearPercent())
+                        .with("mediaErrors", disk.mediaErrors())
+                        .with("kelvin", disk.kelvin())
+                        .with("linkMegabits", disk.linkMegabits())
+                        .with("linkBestMegabits", disk.linkBestMegabits())
+                        .with("text", DiskHealthText.of(disk, fleet)))
                 .toList();
     }
 }

@@ -38,21 +38,13 @@ public final class ClientGroup extends Group {
             final long nowMs = System.currentTimeMillis();
             return new Listing<>(
                     operator.access().clients(),
-                    row -> Json.object(
-                            "name",
-                            row.name(),
-                            "role",
-                            row.role(),
-                            "credential",
-                            row.credential(),
-                            "address",
-                            row.address(),
-                            "key",
-                            row.key(),
-                            "expiryMs",
-                            row.expiryMs(),
-                            "idleMs",
-                            row.idleMs()),
+                    row -> Json.with("name", row.name())
+                            .with("role", row.role())
+                            .with("credential", row.credential())
+                            .with("address", row.address())
+                            .with("key", row.key())
+                            .with("expiryMs", row.expiryMs())
+                            .with("idleMs", row.idleMs()),
                     List.of(
                             Column.word("NAME", row -> orDash(row.name())),
                             Column.word("ROLE", ClientRow::role),

@@ -106,15 +106,10 @@ final class IssueClient implements Runnable {
                 days);
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
-            terminal.line(Json.line(Json.object(
-                    "name",
-                    name,
-                    "directory",
-                    client.directory(root),
-                    "key",
-                    issued.key(),
-                    "expiryMs",
-                    issued.expiryMs())));
+            terminal.line(Json.line(Json.with("name", name)
+                    .with("directory", client.directory(root))
+                    .with("key", issued.key())
+                    .with("expiryMs", issued.expiryMs())));
         } else {
             terminal.line(
                     "issued " + client.directory(root) + ", valid until " + Instant.ofEpochMilli(issued.expiryMs()));

@@ -115,19 +115,16 @@ final class Adoption {
             List<String> notCopied,
             List<Path> missingFiles) {
         Map<String, @Nullable Object> json() {
-            return Json.object(
-                    "cluster",
-                    clusterId,
-                    "position",
-                    position,
-                    "stateHash",
-                    stateHash,
-                    "directories",
-                    directories.stream().map(Path::toString).toList(),
-                    "notCopied",
-                    notCopied,
-                    "missingFiles",
-                    missingFiles.stream().map(Path::toString).toList());
+            return Json.with("cluster", clusterId)
+                    .with("position", position)
+                    .with("stateHash", stateHash)
+                    .with(
+                            "directories",
+                            directories.stream().map(Path::toString).toList())
+                    .with("notCopied", notCopied)
+                    .with(
+                            "missingFiles",
+                            missingFiles.stream().map(Path::toString).toList());
         }
 
         /** Returns the text output: what was created, and how to start it. */

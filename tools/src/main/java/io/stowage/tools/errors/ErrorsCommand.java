@@ -79,17 +79,11 @@ public final class ErrorsCommand implements Runnable {
         final long nowMs = System.currentTimeMillis();
         return new Listing<>(
                 rows,
-                row -> Json.object(
-                        "count",
-                        row.count,
-                        "first",
-                        row.firstMs,
-                        "last",
-                        row.lastMs,
-                        "message",
-                        row.message(),
-                        "trace",
-                        row.trace),
+                row -> Json.with("count", row.count)
+                        .with("first", row.firstMs)
+                        .with("last", row.lastMs)
+                        .with("message", row.message())
+                        .with("trace", row.trace),
                 List.of(
                         Column.figure("TIMES", row -> Text.count(row.count)),
                         Column.word("LAST", row -> Text.ago(row.lastMs, nowMs)),

@@ -167,17 +167,15 @@ public final class Init implements Runnable {
         final Renewal renewal = tls.renew(directory.path());
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
-            terminal.line(Json.line(Json.object(
-                    "renewed",
-                    renewal.renewed().entrySet().stream()
-                            .map(each -> Json.object(
-                                    "file",
-                                    each.getKey(),
-                                    "expires",
-                                    each.getValue().toEpochMilli()))
-                            .toList(),
-                    "skipped",
-                    renewal.foreign().stream().map(Path::toString).toList())));
+            terminal.line(Json.line(Json.with(
+                            "renewed",
+                            renewal.renewed().entrySet().stream()
+                                    .map(each -> Json.with("file", each.getKey())
+                                            .with("expires", each.getValue().toEpochMilli()))
+                                    .toList())
+                    .with(
+                            "skipped",
+                            renewal.foreign().stream().map(Path::toString).toList())));
             return;
         }
         renewal.renewed()
@@ -199,13 +197,9 @@ public final class Init implements Runnable {
                 LateSecrets.write(directory, Invocation.of(spec).overrides());
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
-            terminal.line(Json.line(Json.object(
-                    "secrets",
-                    written.ofServers().getFirst(),
-                    "directory",
-                    path,
-                    "clientSecrets",
-                    clientSecrets(path))));
+            terminal.line(Json.line(Json.with("secrets", written.ofServers().getFirst())
+                    .with("directory", path)
+                    .with("clientSecrets", clientSecrets(path))));
             return;
         }
         if (!written.added().isEmpty()) {
@@ -238,11 +232,8 @@ public final class Init implements Runnable {
         }
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
-            final Map<String, @Nullable Object> page = Json.object(
-                    "cluster",
-                    cluster,
-                    "members",
-                    directories.stream().map(Path::toString).toList());
+            final Map<String, @Nullable Object> page = Json.with("cluster", cluster)
+                    .with("members", directories.stream().map(Path::toString).toList());
             terminal.line(Json.line(withClients(page, path, setup, directories)));
             return;
         }

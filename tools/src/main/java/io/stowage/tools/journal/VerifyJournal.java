@@ -65,21 +65,13 @@ final class VerifyJournal implements Callable<Integer> {
             final String fault = result.ok() ? faultOf(engine, snapshots) : result.damage();
             final String hash = HexFormat.of().toHexDigits(engine.stateHash());
             if (json) {
-                terminal.line(Json.line(Json.object(
-                        "commands",
-                        result.entries(),
-                        "lastPosition",
-                        result.lastPosition(),
-                        "stateHash",
-                        hash,
-                        "ok",
-                        fault == null,
-                        "tornBytes",
-                        result.tornBytes(),
-                        "snapshots",
-                        snapshots.matchCount(),
-                        "message",
-                        fault)));
+                terminal.line(Json.line(Json.with("commands", result.entries())
+                        .with("lastPosition", result.lastPosition())
+                        .with("stateHash", hash)
+                        .with("ok", fault == null)
+                        .with("tornBytes", result.tornBytes())
+                        .with("snapshots", snapshots.matchCount())
+                        .with("message", fault)));
             } else {
                 terminal.line(Text.count(result.entries()) + " commands in " + Text.count(result.batches())
                         + " batches, up to position " + Text.count(result.lastPosition()));

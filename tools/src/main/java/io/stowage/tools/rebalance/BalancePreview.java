@@ -196,15 +196,10 @@ public final class BalancePreview {
     private static @Nullable Map<String, @Nullable Object> losable(final @Nullable HeadroomRow headroomRow) {
         return headroomRow == null
                 ? null
-                : Json.object(
-                        "chunks",
-                        headroomRow.losableChunks(),
-                        "nodes",
-                        headroomRow.losableNodes(),
-                        "racks",
-                        headroomRow.losableRacks(),
-                        "zones",
-                        headroomRow.losableZones());
+                : Json.with("chunks", headroomRow.losableChunks())
+                        .with("nodes", headroomRow.losableNodes())
+                        .with("racks", headroomRow.losableRacks())
+                        .with("zones", headroomRow.losableZones());
     }
 
     private static long outBytes(final TargetRow chunk) {

@@ -165,18 +165,11 @@ final class SimReport {
     }
 
     private static Map<String, @Nullable Object> jsonOf(final SimulationResult result) {
-        return Json.object(
-                "seed",
-                result.seed(),
-                "steps",
-                result.steps(),
-                "faults",
-                result.faults(),
-                "grants",
-                result.grants(),
-                "violations",
-                result.violations(),
-                "stateHash",
-                HexFormat.of().toHexDigits(result.stateHash()));
+        return Json.with("seed", result.seed())
+                .with("steps", result.steps())
+                .with("faults", result.faults())
+                .with("grants", result.grants())
+                .with("violations", result.violations())
+                .with("stateHash", HexFormat.of().toHexDigits(result.stateHash()));
     }
 }

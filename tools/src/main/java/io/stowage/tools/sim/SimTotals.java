@@ -54,23 +54,17 @@ final class SimTotals {
     }
 
     Map<String, @Nullable Object> json(final double seconds) {
-        return Json.object(
-                "seeds",
-                seeds,
-                "steps",
-                steps,
-                "faults",
-                faults,
-                "seen",
-                seen,
-                "grants",
-                grants,
-                "violations",
-                failures.stream()
-                        .map(failure -> Json.object("seed", failure.seed(), "violations", failure.violations()))
-                        .toList(),
-                "seconds",
-                Math.round(seconds * 10) / 10.0);
+        return Json.with("seeds", seeds)
+                .with("steps", steps)
+                .with("faults", faults)
+                .with("seen", seen)
+                .with("grants", grants)
+                .with(
+                        "violations",
+                        failures.stream()
+                                .map(failure -> Json.object("seed", failure.seed(), "violations", failure.violations()))
+                                .toList())
+                .with("seconds", Math.round(seconds * 10) / 10.0);
     }
 
     /** Returns a table with the counts of injected faults and observed events. */

@@ -112,23 +112,14 @@ public final class Export implements Runnable {
         final Map<Integer, List<Object>> holdings = new TreeMap<>();
         engine.visitHoldings((em, chunk, spaceClass, segments, bytes, rxSegments, rxBytes) -> holdings.computeIfAbsent(
                         em, none -> new ArrayList<>())
-                .add(Json.object(
-                        "chunk",
-                        Integer.toUnsignedLong(chunk),
-                        "tier",
-                        SpaceClass.tier(spaceClass).name(),
-                        "provision",
-                        SpaceClass.provision(spaceClass).name(),
-                        "priority",
-                        SpaceClass.priority(spaceClass).name(),
-                        "segments",
-                        segments,
-                        "bytes",
-                        bytes,
-                        "rxSegments",
-                        rxSegments,
-                        "rxBytes",
-                        rxBytes)));
+                .add(Json.with("chunk", Integer.toUnsignedLong(chunk))
+                        .with("tier", SpaceClass.tier(spaceClass).name())
+                        .with("provision", SpaceClass.provision(spaceClass).name())
+                        .with("priority", SpaceClass.priority(spaceClass).name())
+                        .with("segments", segments)
+                        .with("bytes", bytes)
+                        .with("rxSegments", rxSegments)
+                        .with("rxBytes", rxBytes)));
         for (final Map<String, String> em :
                 listing.rows(engine, StateListing.Kind.EM).values()) {
             final long id = Long.parseLong(of(em, "em"));

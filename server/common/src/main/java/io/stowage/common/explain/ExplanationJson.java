@@ -145,17 +145,14 @@ public final class ExplanationJson {
 
     private static Map<String, @Nullable Object> slots(final Slots s) {
         final boolean wasChecked = s.free() != Slots.NOT_ASKED;
-        return Json.object(
-                "limit",
-                s.limit(),
-                "free",
-                wasChecked ? s.free() : null,
-                "reachable",
-                wasChecked ? s.reachable() : null,
-                "sources",
-                s.sources().stream()
-                        .map(each -> Json.object("chunk", each.chunk(), "held", each.held()))
-                        .toList());
+        return Json.with("limit", s.limit())
+                .with("free", wasChecked ? s.free() : null)
+                .with("reachable", wasChecked ? s.reachable() : null)
+                .with(
+                        "sources",
+                        s.sources().stream()
+                                .map(each -> Json.object("chunk", each.chunk(), "held", each.held()))
+                                .toList());
     }
 
     private List<Object> extent(final Item item, final Extent extent) {

@@ -118,19 +118,20 @@ public final class LastRefusals {
 
     /** Returns the refusals as JSON, newest first, with the start time of the searched period. */
     public Map<String, @Nullable Object> json() {
-        return Json.object(
-                "since",
-                sinceMs == Long.MAX_VALUE ? null : sinceMs,
-                "refusals",
-                byKind.values().stream()
-                        .map(each -> Json.object(
-                                "position", each.request().position(),
-                                "time", each.request().timestampMs(),
-                                "em", Integer.toUnsignedLong(each.request().em()),
-                                "reposition", each.request().isReposition(),
-                                "result", each.result(),
-                                "count", each.count()))
-                        .toList());
+        return Json.with("since", sinceMs == Long.MAX_VALUE ? null : sinceMs)
+                .with(
+                        "refusals",
+                        byKind.values().stream()
+                                .map(each -> Json.object(
+                                        "position", each.request().position(),
+                                        "time", each.request().timestampMs(),
+                                        "em",
+                                                Integer.toUnsignedLong(
+                                                        each.request().em()),
+                                        "reposition", each.request().isReposition(),
+                                        "result", each.result(),
+                                        "count", each.count()))
+                                .toList());
     }
 
     /**

@@ -17,12 +17,10 @@ import io.stowage.server.health.Moves;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The server's assessment of moving all data off a set of chunks: whether it fits elsewhere, the progress, and the free
@@ -203,61 +201,35 @@ public final class DrainAssessment {
         }
     }
 
-    public List<Map<String, @Nullable Object>> json() {
+    public List<Json.Fields> json() {
         return rows.stream()
-                .map(row -> Json.object(
-                        "pool",
-                        row.pool(),
-                        "name",
-                        fleet.poolName(row.pool()),
-                        "tier",
-                        row.tier(),
-                        "feasible",
-                        row.feasible(),
-                        "feasibility",
-                        feasibility(row),
-                        "missingBytes",
-                        row.missingBytes(),
-                        "places",
-                        row.places(),
-                        "widest",
-                        row.widest(),
-                        "startBytes",
-                        row.startBytes(),
-                        "leftBytes",
-                        row.leftBytes(),
-                        "storedBytes",
-                        row.storedBytes(),
-                        "segments",
-                        row.segments(),
-                        "runningMs",
-                        row.runningMs(),
-                        "idleMs",
-                        row.idleMs(),
-                        "soonestMs",
-                        row.soonestMs(),
-                        "latestMs",
-                        row.latestMs(),
-                        "lessSpread",
-                        row.lessSpread(),
-                        "spreadMissingBytes",
-                        spreadMissingBytes(row),
-                        "fullestAfterPpm",
-                        row.fullestAfterPpm(),
-                        "fullestAtMostPpm",
-                        fullestAtMostPpm(row).orElse(null),
-                        "roomAfterBytes",
-                        row.roomAfterBytes(),
-                        "losableAfter",
-                        Json.object(
-                                "chunks",
-                                row.losableChunks(),
-                                "nodes",
-                                row.losableNodes(),
-                                "racks",
-                                row.losableRacks(),
-                                "zones",
-                                row.losableZones())))
+                .map(row -> Json.with("pool", row.pool())
+                        .with("name", fleet.poolName(row.pool()))
+                        .with("tier", row.tier())
+                        .with("feasible", row.feasible())
+                        .with("feasibility", feasibility(row))
+                        .with("missingBytes", row.missingBytes())
+                        .with("places", row.places())
+                        .with("widest", row.widest())
+                        .with("startBytes", row.startBytes())
+                        .with("leftBytes", row.leftBytes())
+                        .with("storedBytes", row.storedBytes())
+                        .with("segments", row.segments())
+                        .with("runningMs", row.runningMs())
+                        .with("idleMs", row.idleMs())
+                        .with("soonestMs", row.soonestMs())
+                        .with("latestMs", row.latestMs())
+                        .with("lessSpread", row.lessSpread())
+                        .with("spreadMissingBytes", spreadMissingBytes(row))
+                        .with("fullestAfterPpm", row.fullestAfterPpm())
+                        .with("fullestAtMostPpm", fullestAtMostPpm(row).orElse(null))
+                        .with("roomAfterBytes", row.roomAfterBytes())
+                        .with(
+                                "losableAfter",
+                                Json.with("chunks", row.losableChunks())
+                                        .with("nodes", row.losableNodes())
+                                        .with("racks", row.losableRacks())
+                                        .with("zones", row.losableZones())))
                 .toList();
     }
 

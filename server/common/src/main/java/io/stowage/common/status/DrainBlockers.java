@@ -92,17 +92,12 @@ public final class DrainBlockers {
                                 .toList());
     }
 
-    public List<Map<String, @Nullable Object>> blockersJson() {
+    public List<Json.Fields> blockersJson() {
         return blockers()
-                .map(blocker -> Json.object(
-                        "em",
-                        blocker.em(),
-                        "cause",
-                        blocker.cause(),
-                        "detail",
-                        blocker.detail(),
-                        "hint",
-                        blocker.remedy()))
+                .map(blocker -> Json.with("em", blocker.em())
+                        .with("cause", blocker.cause())
+                        .with("detail", blocker.detail())
+                        .with("hint", blocker.remedy()))
                 .toList();
     }
 

@@ -175,17 +175,11 @@ public final class PoolAfterRemoval {
                 "rack", node.rack(),
                 "brick", node.brick())));
         runner.runLine(Json.line(Json.object("command", "registerChunk", "ip", chunk.ip(), "port", chunk.port())));
-        runner.runLine(Json.line(Json.object(
-                "command",
-                "keepAlive",
-                "chunk",
-                id,
-                "incarnation",
-                1,
-                "fence",
-                "none",
-                "tiers",
-                Map.of(tier.name(), Map.of("total", capacity(chunk, tier))))));
+        runner.runLine(Json.line(Json.with("command", "keepAlive")
+                .with("chunk", id)
+                .with("incarnation", 1)
+                .with("fence", "none")
+                .with("tiers", Map.of(tier.name(), Map.of("total", capacity(chunk, tier))))));
     }
 
     static long capacity(final ChunkRow chunk, final Tier tier) {

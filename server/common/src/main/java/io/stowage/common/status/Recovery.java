@@ -100,42 +100,32 @@ public record Recovery(
     }
 
     public Page page(final Diagnosis diagnosis) {
-        final Map<String, @Nullable Object> json = Json.object(
-                "missing",
-                missing(),
-                "missingAtRisk",
-                sum(RecoveryRow::missingAtRisk),
-                "missingOneLeft",
-                sum(RecoveryRow::missingOneLeft),
-                "missingMoreLeft",
-                sum(RecoveryRow::missingMoreLeft),
-                "missingUntold",
-                known.unreported(),
-                "running",
-                steering.repositions(),
-                "repositionMs",
-                steering.repositionMs(),
-                "slots",
-                slots,
-                "slotsHeld",
-                held,
-                "slotsNeeded",
-                sum(RecoveryRow::slotsNeeded),
-                "waitingForSlot",
-                sum(RecoveryRow::waitingForSlot),
-                "waitingForSpace",
-                sum(RecoveryRow::waitingForSpace),
-                "leastMs",
-                leastMs(),
-                "mostMs",
-                mostMs(),
-                "unrecoverable",
-                unrecoverable(),
-                "silentEms",
-                unresponsiveEms().stream()
-                        .map(row -> Json.object(
-                                "em", row.em(), "silentMs", row.silentMs(), "slotsBackInMs", row.slotsBackInMs()))
-                        .toList());
+        final Map<String, @Nullable Object> json = Json.with("missing", missing())
+                .with("missingAtRisk", sum(RecoveryRow::missingAtRisk))
+                .with("missingOneLeft", sum(RecoveryRow::missingOneLeft))
+                .with("missingMoreLeft", sum(RecoveryRow::missingMoreLeft))
+                .with("missingUntold", known.unreported())
+                .with("running", steering.repositions())
+                .with("repositionMs", steering.repositionMs())
+                .with("slots", slots)
+                .with("slotsHeld", held)
+                .with("slotsNeeded", sum(RecoveryRow::slotsNeeded))
+                .with("waitingForSlot", sum(RecoveryRow::waitingForSlot))
+                .with("waitingForSpace", sum(RecoveryRow::waitingForSpace))
+                .with("leastMs", leastMs())
+                .with("mostMs", mostMs())
+                .with("unrecoverable", unrecoverable())
+                .with(
+                        "silentEms",
+                        unresponsiveEms().stream()
+                                .map(row -> Json.object(
+                                        "em",
+                                        row.em(),
+                                        "silentMs",
+                                        row.silentMs(),
+                                        "slotsBackInMs",
+                                        row.slotsBackInMs()))
+                                .toList());
         json.putAll(diagnosis.page());
         return Page.of(json, text(diagnosis));
     }

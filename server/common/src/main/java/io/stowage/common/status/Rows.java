@@ -247,16 +247,10 @@ public final class Rows {
     }
 
     public static Map<String, @Nullable Object> config(final ConfigRow c) {
-        return Json.object(
-                "key",
-                c.key(),
-                "value",
-                c.value(),
-                "minimum",
-                c.minimum(),
-                "maximum",
-                c.maximum(),
-                "changed",
-                c.changed());
+        return Json.with("key", c.key())
+                .with("value", c.value())
+                .with("minimum", c.minimum())
+                .with("maximum", c.maximum())
+                .with("changed", c.changed());
     }
 }

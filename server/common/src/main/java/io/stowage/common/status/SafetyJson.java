@@ -20,17 +20,17 @@ public final class SafetyJson {
     /** Returns the data safety fields for the JSON of {@code status} and {@code top}. */
     public static Map<String, @Nullable Object> of(final DataSafety safety) {
         final StopLock lock = safety.stopLock();
-        return Json.object(
-                "survival",
-                pools(safety.pools()),
-                "spreadUnreported",
-                safety.unreported().stream()
-                        .map(em -> Json.object("em", em.em(), "state", em.state(), "ageMs", em.ageMs()))
-                        .toList(),
-                "stopLock",
-                lock == null
-                        ? null
-                        : Json.object("holder", lock.holder(), "leftMs", lock.leftMs(), "nodes", lock.nodes()));
+        return Json.with("survival", pools(safety.pools()))
+                .with(
+                        "spreadUnreported",
+                        safety.unreported().stream()
+                                .map(em -> Json.object("em", em.em(), "state", em.state(), "ageMs", em.ageMs()))
+                                .toList())
+                .with(
+                        "stopLock",
+                        lock == null
+                                ? null
+                                : Json.object("holder", lock.holder(), "leftMs", lock.leftMs(), "nodes", lock.nodes()));
     }
 
     public static List<Map<String, @Nullable Object>> pools(final List<PoolSafety> pools) {

@@ -69,15 +69,10 @@ public final class StatusPage {
         json.put(
                 "balancing",
                 balancing(observation).stream()
-                        .map(row -> Json.object(
-                                "pool",
-                                row.pool(),
-                                "tier",
-                                row.tier(),
-                                "movedBytes",
-                                row.movedBytes(),
-                                "leftBytes",
-                                row.toMoveBytes() + row.underWayBytes()))
+                        .map(row -> Json.with("pool", row.pool())
+                                .with("tier", row.tier())
+                                .with("movedBytes", row.movedBytes())
+                                .with("leftBytes", row.toMoveBytes() + row.underWayBytes()))
                         .toList());
         return Page.of(json, text(observation, stranded(operator, usable), features, diagnosis, maintained));
     }

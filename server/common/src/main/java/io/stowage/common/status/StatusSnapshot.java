@@ -106,27 +106,16 @@ public final class StatusSnapshot {
         }
         freeSpaceLines.add(fill.usable());
         freeSpaceLines.add(fill.raw());
-        return Json.object(
-                "name",
-                row.name(),
-                "tier",
-                row.tier(),
-                "userData",
-                isRefusing ? FreeSpace.NONE : FreeSpace.of(row, observation),
-                "fill",
-                fill.json(),
-                "room",
-                freeSpaceLines,
-                "holdsData",
-                row.allocatedBytes() > 0,
-                "losable",
-                HeadroomText.losableDomains(row),
-                "loss",
-                HeadroomText.rebuild(row, observation),
-                "survives",
-                safety.map(SurvivalText::brief).orElse(""),
-                "survival",
-                safety.map(SafetyJson::pool).orElse(null));
+        return Json.with("name", row.name())
+                .with("tier", row.tier())
+                .with("userData", isRefusing ? FreeSpace.NONE : FreeSpace.of(row, observation))
+                .with("fill", fill.json())
+                .with("room", freeSpaceLines)
+                .with("holdsData", row.allocatedBytes() > 0)
+                .with("losable", HeadroomText.losableDomains(row))
+                .with("loss", HeadroomText.rebuild(row, observation))
+                .with("survives", safety.map(SurvivalText::brief).orElse(""))
+                .with("survival", safety.map(SafetyJson::pool).orElse(null));
     }
 
     /**
@@ -164,19 +153,12 @@ public final class StatusSnapshot {
 
     private static Map<String, @Nullable Object> gauge(
             final TierState tier, final String headline, final long part, final long whole, final String... words) {
-        return Json.object(
-                "name",
-                tier.name(),
-                "tier",
-                tier.tier(),
-                "headline",
-                headline,
-                "part",
-                part,
-                "whole",
-                whole,
-                "words",
-                Stream.of(words).filter(each -> !each.isEmpty()).toList());
+        return Json.with("name", tier.name())
+                .with("tier", tier.tier())
+                .with("headline", headline)
+                .with("part", part)
+                .with("whole", whole)
+                .with("words", Stream.of(words).filter(each -> !each.isEmpty()).toList());
     }
 
     /** Returns the number of missing segments whose extents have no redundancy left. */

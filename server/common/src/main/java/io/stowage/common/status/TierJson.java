@@ -22,25 +22,15 @@ public final class TierJson {
     private static Map<String, @Nullable Object> of(final TierState tier) {
         final PoolTiersRow pool = tier.pool();
         final SpreadRow.Locality locality = tier.locality();
-        final Map<String, @Nullable Object> json = Json.object(
-                "pool",
-                pool.pool(),
-                "name",
-                tier.name(),
-                "tier",
-                tier.tier(),
-                "sizeBytes",
-                tier.sizeBytes(),
-                "usableBytes",
-                tier.usableBytes(),
-                "allocatedBytes",
-                tier.allocatedBytes(),
-                "mode",
-                tier.isPerformance() ? pool.drain() : pool.migrate(),
-                "known",
-                tier.isKnown(),
-                "locality",
-                tier.isKnown() ? locality : null);
+        final Map<String, @Nullable Object> json = Json.with("pool", pool.pool())
+                .with("name", tier.name())
+                .with("tier", tier.tier())
+                .with("sizeBytes", tier.sizeBytes())
+                .with("usableBytes", tier.usableBytes())
+                .with("allocatedBytes", tier.allocatedBytes())
+                .with("mode", tier.isPerformance() ? pool.drain() : pool.migrate())
+                .with("known", tier.isKnown())
+                .with("locality", tier.isKnown() ? locality : null);
         if (tier.isPerformance()) {
             json.put("pinnedBytes", pool.pinnedBytes());
             json.put("elevate", pool.elevate());

@@ -66,19 +66,12 @@ public record Window(int startMinute, int endMinute, int days, int offsetMinutes
     }
 
     public Map<String, @Nullable Object> json() {
-        return Json.object(
-                "always",
-                isAlways(),
-                "startMinute",
-                startMinute,
-                "endMinute",
-                endMinute,
-                "days",
-                dayNames(),
-                "offsetMinutes",
-                offsetMinutes,
-                "text",
-                text());
+        return Json.with("always", isAlways())
+                .with("startMinute", startMinute)
+                .with("endMinute", endMinute)
+                .with("days", dayNames())
+                .with("offsetMinutes", offsetMinutes)
+                .with("text", text());
     }
 
     public static int bit(final DayOfWeek day) {

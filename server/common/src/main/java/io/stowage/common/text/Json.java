@@ -20,6 +20,23 @@ public final class Json {
 
     private Json() {}
 
+    /** An ordered JSON object that is built by chained calls. */
+    public static final class Fields extends LinkedHashMap<String, @Nullable Object> {
+        private static final long serialVersionUID = 1L;
+
+        private Fields() {}
+
+        public Fields with(final String name, final @Nullable Object value) {
+            put(name, value);
+            return this;
+        }
+    }
+
+    /** Starts an object with its first field. */
+    public static Fields with(final String name, final @Nullable Object value) {
+        return new Fields().with(name, value);
+    }
+
     /** Builds an ordered JSON object from alternating names and values. */
     public static Map<String, @Nullable Object> object(final @Nullable Object... namesAndValues) {
         final Map<String, @Nullable Object> object = new LinkedHashMap<>();

@@ -69,19 +69,12 @@ record ComparisonPage(boolean differs, Map<String, @Nullable Object> json, Strin
             final List<String> what = differences(mine, theirs);
             return new ComparisonPage(
                     true,
-                    Json.object(
-                            "difference",
-                            "entries",
-                            "equalUpTo",
-                            equalPosition,
-                            "entries",
-                            equalEntries,
-                            "differs",
-                            what,
-                            "entry",
-                            json(mine),
-                            "otherEntry",
-                            json(theirs)),
+                    Json.with("difference", "entries")
+                            .with("equalUpTo", equalPosition)
+                            .with("entries", equalEntries)
+                            .with("differs", what)
+                            .with("entry", json(mine))
+                            .with("otherEntry", json(theirs)),
                     "the journals diverge after position " + Text.count(equalPosition) + ", after "
                             + Text.count(equalEntries) + " equal entries" + since() + ": the next one differs in "
                             + String.join(", ", what) + "\n\n" + one + "\n" + text(mine) + "\n\n" + other + "\n"

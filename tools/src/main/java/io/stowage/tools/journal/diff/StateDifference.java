@@ -58,13 +58,9 @@ final class StateDifference implements Page {
         }
 
         private Map<String, ?> json() {
-            return Json.object(
-                    "position",
-                    position,
-                    "time",
-                    timestampMs,
-                    "stateHash",
-                    HexFormat.of().toHexDigits(stateHash));
+            return Json.with("position", position)
+                    .with("time", timestampMs)
+                    .with("stateHash", HexFormat.of().toHexDigits(stateHash));
         }
 
         private String text() {
