@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** Stowage's cluster with SDK clients, which use TLS and client certificates. */
 final class StowageContender implements Contender {
@@ -137,13 +139,27 @@ final class StowageContender implements Contender {
 
     /** Grows the fleet to 10,000 chunks, with the reports of 64 extent managers. The new ones send one keepalive. */
     void enlarge() {
-        final SessionContext context = cluster.session("operator").role(Role.OPERATOR);
         final int[] chunks = new int[10_000 - CHUNKS];
+        final int each = chunks.length / 25;
+        IntStream.range(0, 25)
+                .mapToObj(i -> CompletableFuture.runAsync(
+                        () -> register(chunks, i * each, (i + 1) * each),
+                        Thread.ofPlatform().daemon()::start))
+                .toList()
+                .forEach(Wait::result);
+        for (int em = 64; em < 128; em++) {
+            ReportingManagers.report(manager(em), chunks, new SleepingMillisIdleStrategy());
+        }
+    }
+
+    private void register(final int[] chunks, final int from, final int to) {
+        final SessionContext context = cluster.session("operator").role(Role.OPERATOR);
         try (StowageClient session = StowageClient.connect(context)) {
             final UUID id = UUID.fromString(cluster.setting("server.cluster-id"));
-            final BenchFleet fleet = new BenchFleet(new SessionCommander(session, id, context.idleStrategy()));
+            final BenchFleet fleet =
+                    new BenchFleet(new SessionCommander(session, id, new SleepingMillisIdleStrategy(2)));
             fleet.configure(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 3_600_000);
-            for (int i = 0; i < chunks.length; i++) {
+            for (int i = from; i < to; i++) {
                 final int node = i / Daemons.CHUNKS_PER_NODE;
                 final String address = "10.1." + node / 256 + "." + node % 256;
                 if (i % Daemons.CHUNKS_PER_NODE == 0) {
@@ -152,9 +168,6 @@ final class StowageContender implements Contender {
                 chunks[i] = fleet.registerChunk(address, i % Daemons.CHUNKS_PER_NODE, 16L << 40);
                 fleet.keepAlive(chunks[i], 16L << 40);
             }
-        }
-        for (int id = 64; id < 128; id++) {
-            ReportingManagers.report(manager(id), chunks, context.idleStrategy());
         }
     }
 
