@@ -298,7 +298,8 @@ public enum Key {
             size(1L << 30),
             Range.of(bytes -> bytes >= 0, "keepBytes of the log must be 0 or more"),
             "Amount of replicated log to retain even if all retained snapshots (snapshot.keep) cover it; older files"
-                    + " are deleted. A member that falls further behind fetches the state from the leader."),
+                    + " are deleted. A member that falls further behind fetches the state from the leader."
+                    + " Unless this is set higher, so does one that starts 64 MiB behind the newest snapshot."),
     CLUSTER_LOG_EARLY_SNAPSHOT_BYTES(
             "cluster.log-early-snapshot-bytes",
             size(64L << 20),

@@ -91,7 +91,7 @@ public final class SnapshotMaker {
         final CompletableFuture<Engine> request = new CompletableFuture<>();
         try (SnapshotIntake file = new SnapshotIntake(home)) {
             final CompletableFuture<Long> position = request.thenApply(engine -> {
-                engine.snapshot(file::add);
+                engine.snapshotWithoutHashes(file::add);
                 return engine.position();
             });
             storage.snapshotRequests.add(request);
@@ -101,6 +101,7 @@ public final class SnapshotMaker {
             }
             final SnapshotFile copied = new SnapshotFile(store.file(position.join()), position.join(), file.length());
             JournalDurability.force(home, store.newestPosition());
+            file.addHashes(request.join());
             final long stateHash = file.read(snapshot -> SnapshotCheck.stateHash(snapshot, 0));
             file.publish(copied.position());
             return new Result(copied, stateHash, 0, List.of());

@@ -121,32 +121,39 @@ class MemberJoinTest {
         }
     }
 
-    /** Needs a quiet machine: a member that gets no prompt replies at startup replays the log. */
+    /** A member that gets no prompt replies at startup replays the log, so this tries until it has fetched. */
     @Test
     @Tag("long")
     void shouldFetchTheStateIfItStartsFarBehind() {
         try (TestCluster cluster = start()) {
-            final ServerSummary before = cluster.stop(2);
-            createPool(cluster, "missed");
-            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
-                while (cluster.awaitLeader().commitPosition() < 66 << 20) {
-                    client.send(new UnsafeBuffer(new byte[60 << 10]));
-                    client.poll();
+            for (int attempt = 0; ; attempt++) {
+                assertThat(attempt).as("starts without a fetch").isLessThan(10);
+                final ServerSummary before = cluster.stop(2);
+                createPool(cluster, "missed-" + attempt);
+                final long target = cluster.awaitLeader().commitPosition() + (66 << 20);
+                try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                    while (cluster.awaitLeader().commitPosition() < target) {
+                        client.send(new UnsafeBuffer(new byte[60 << 10]));
+                        client.poll();
+                    }
+                }
+                snapshot(cluster, 0, 1);
+
+                cluster.start(2);
+
+                awaitCaughtUp(cluster, 2);
+                final long fetched = new SnapshotStore(cluster.directoryOf(2)).newestPosition();
+                final Path earlier = cluster.directoryOf(2).resolve("journal.before-" + fetched);
+                if (Files.exists(earlier)) {
+                    assertThat(new SnapshotMaker(earlier, Limits.small())
+                                    .make(ReplayProgress.NONE)
+                                    .stateHash())
+                            .isEqualTo(before.stateHash());
+                    break;
                 }
             }
-            snapshot(cluster, 0, 1);
-
-            cluster.start(2);
-
-            awaitCaughtUp(cluster, 2);
-            final long fetched = new SnapshotStore(cluster.directoryOf(2)).newestPosition();
-            final Path earlier = cluster.directoryOf(2).resolve("journal.before-" + fetched);
-            assertThat(new SnapshotMaker(earlier, Limits.small())
-                            .make(ReplayProgress.NONE)
-                            .stateHash())
-                    .isEqualTo(before.stateHash());
             cluster.stop(0);
-            assertThat(pools(cluster)).contains("first", "missed");
+            assertThat(pools(cluster)).contains("first", "missed-0");
         }
     }
 

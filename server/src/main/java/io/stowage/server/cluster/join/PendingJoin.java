@@ -216,6 +216,9 @@ final class PendingJoin {
                 isIntact() ? "its log is far behind" : own.log().cause());
         final StagedCopy staged = new StagedCopy(ctx.directory());
         try {
+            if (isIntact()) {
+                makeSpace();
+            }
             if (!copy(staged, leader, task)) {
                 return false;
             }
@@ -226,7 +229,10 @@ final class PendingJoin {
             own.log(copied);
             LOGGER.info("member {} has fetched the state, up to log position {}", ctx.memberId(), copied.end());
             return true;
-        } catch (final ServerException | AeronException e) {
+        } catch (final IOException | ServerException | AeronException e) {
+            if (staged.isInstalling() || (e instanceof IOException && !isIntact())) {
+                throw e;
+            }
             LOGGER.warn("member {} could not fetch the state: {}", ctx.memberId(), e.getMessage());
             task.pause(RETRY_PAUSE_MS);
             return false;

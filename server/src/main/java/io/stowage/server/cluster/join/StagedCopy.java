@@ -29,6 +29,7 @@ public final class StagedCopy {
 
     private final LogFiles target;
     private final LogFiles staged;
+    private boolean isInstalling;
 
     /**
      * Prepares to stage a copy of the leader's log in the given data directory, deleting what an interrupted copy left
@@ -97,10 +98,12 @@ public final class StagedCopy {
         if (hosts.generation() > 0) {
             MemberListFile.write(staged.directory(), hosts);
         }
+        isInstalling = true;
         move(target.cluster(), staged.directory().resolve("old-cluster"));
         move(target.archive(), staged.directory().resolve("old-archive"));
         move(staged.archive(), target.archive());
         move(staged.cluster(), target.cluster());
+        isInstalling = false;
         discard();
     }
 
@@ -113,8 +116,15 @@ public final class StagedCopy {
         return copied;
     }
 
+    /** Returns whether the member's own log may have been moved into the staging directory, and not replaced. */
+    boolean isInstalling() {
+        return isInstalling;
+    }
+
     void discard() {
-        IoUtil.delete(staged.directory().toFile(), true);
+        if (!isInstalling) {
+            IoUtil.delete(staged.directory().toFile(), true);
+        }
     }
 
     private void move(final Path from, final Path to) throws IOException {

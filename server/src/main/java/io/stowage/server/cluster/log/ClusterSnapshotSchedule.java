@@ -22,6 +22,9 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
     private static final long CHECK_INTERVAL_MS = 200;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
+    /** A member with a slower flush cannot keep up anyway, and must not postpone the snapshots of all. */
+    private static final long HUNG_DISK_MICROS = 1_000_000;
+
     private final ClusterMemberContext ctx;
     private final Host host;
     private final SnapshotCost cost;
@@ -74,8 +77,10 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
                 || ctx.config().isSet(Key.CLUSTER_LOG_EARLY_SNAPSHOT_BYTES)) {
             return lightLoad.isDue(System.nanoTime(), position, grownBytes);
         }
-        final long flushMicros =
-                members.stream().mapToLong(MemberStatus::flushMicros).reduce(0, Math::max);
+        final long flushMicros = members.stream()
+                .mapToLong(MemberStatus::flushMicros)
+                .filter(micros -> micros < HUNG_DISK_MICROS)
+                .reduce(0, Math::max);
         final File index = new LogFiles(ctx.directory()).recordingLog().toFile();
         return cost.isDue(System.nanoTime(), grownBytes, flushMicros * 1_000, index.length());
     }

@@ -83,6 +83,7 @@ public final class LogCopy implements AutoCloseable {
     private final Map<Long, Long> recorded = new HashMap<>();
     private volatile @Nullable String failure;
     private boolean isSameHistory;
+    private boolean isVerifying;
     private long target = UNKNOWN;
     private long progressNs = System.nanoTime();
     private long checkedNs = progressNs;
@@ -141,7 +142,7 @@ public final class LogCopy implements AutoCloseable {
 
     /** Each further snapshot would move the target of an incomplete copy, and takes space in a complete one. */
     private boolean admitsSnapshot() {
-        if (isComplete() && System.nanoTime() - nextSnapshotNs >= 0) {
+        if (!isVerifying && isComplete() && System.nanoTime() - nextSnapshotNs >= 0) {
             nextSnapshotNs = System.nanoTime() + SNAPSHOT_SPACING_NS;
             return true;
         }
@@ -155,8 +156,10 @@ public final class LogCopy implements AutoCloseable {
 
     /** Reads back what a restore needs, and throws if it is damaged. */
     public void verify() {
+        isVerifying = true;
         final ArchiveCheck.Damage damage =
                 new ArchiveCheck(files, backup.context().aeron().countersReader(), _ -> work()).run(false);
+        isVerifying = false;
         if (damage != null) {
             throw new ServerException("the backup cannot be restored: " + damage.text() + "; use an empty directory");
         }

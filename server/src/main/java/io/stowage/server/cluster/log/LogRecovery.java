@@ -13,6 +13,7 @@ import io.stowage.server.aeron.Recording;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.members.ElectionCounter;
 import io.stowage.server.host.HostDirectory;
+import io.stowage.server.lifecycle.DiskFaults;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Files;
@@ -194,7 +195,8 @@ public final class LogRecovery {
             final long next = i + 1 < terms.size() ? terms.get(i + 1).termBaseLogPosition : end;
             hasWrongEnd |= terms.get(i).logPosition != Aeron.NULL_VALUE && terms.get(i).logPosition != next;
         }
-        final boolean compacts = snapshots.size() - keptSnapshots.size() > MAX_DELETED_RECORDINGS;
+        final boolean compacts = snapshots.size() - keptSnapshots.size() > MAX_DELETED_RECORDINGS
+                && files.archive().toFile().getUsableSpace() > DiskFaults.FULL_BYTES;
         if (compacts || losesSnapshot || keptTerms.size() < terms.size() || hasWrongEnd) {
             rewrite(keptTerms, keptSnapshots);
         }

@@ -75,13 +75,17 @@ public final class Scrubber implements AutoCloseable {
     /** The files are in use, so damage counts only if it is found again after a pause. */
     private void scrub(final StorageStatus status) throws IOException {
         final ArchiveCheck.Damage found = archive.run(true);
-        final long from = found == null ? 0 : found.readableFrom();
+
         if (found == null) {
             status.readableFrom.set(0);
-        } else if (from != status.readableFrom.get() && task.pause(TICK_MS) && found.equals(archive.run(true))) {
-            report(found.text());
-            files.write(LogFiles.DAMAGED, found.text());
-            status.readableFrom.set(from);
+        } else if (found.readableFrom() != status.readableFrom.get() && task.pause(TICK_MS)) {
+            final ArchiveCheck.Damage again = archive.run(true);
+            if (again != null && again.text().equals(found.text())) {
+                report(found.text());
+                files.write(LogFiles.DAMAGED, found.text());
+                // A snapshot may have been taken between the two passes.
+                status.readableFrom.set(again.readableFrom());
+            }
         }
         final String journal = journalDamage(files.directory());
         if (journal != null && task.pause(TICK_MS) && journal.equals(journalDamage(files.directory()))) {

@@ -24,7 +24,7 @@ public final class SnapshotCost {
     /** 2 ms for each snapshot in {@code recording.log}. Aeron's indexes can be compacted only at startup. */
     private static final long SPACING_NS_PER_INDEX_BYTE = 2_000_000 / 128;
 
-    /** Limits the effect of a hung disk. */
+    /** Limits the effect of a stall. */
     private static final long MAX_SPACING_NS = 300_000_000_000L;
 
     private long lastEntryNs = System.nanoTime();

@@ -34,7 +34,7 @@ class SnapshotCostTest {
         "idle until the next tick, 1000, 5, 1, 0, 8400",
         "slow follower, 40, 2, 250, 0, 25000",
         "slow majority, 2500, 2, 250, 0, 150000",
-        "hung disk, 40, 2, 900000, 0, 300000",
+        "upper limit, 40, 2, 900000, 0, 300000",
         "many snapshots since the start, 40, 2, 1, 10000, 20000"
     })
     void shouldSpaceSnapshots(
