@@ -154,7 +154,7 @@ final class StowageContender implements Contender {
 
     private void register(final int[] chunks, final int from, final int to) {
         final SessionContext context = cluster.session("operator").role(Role.OPERATOR);
-        try (StowageClient session = StowageClient.connect(context)) {
+        try (StowageClient session = connectInTurn(context)) {
             final UUID id = UUID.fromString(cluster.setting("server.cluster-id"));
             final BenchFleet fleet =
                     new BenchFleet(new SessionCommander(session, id, new SleepingMillisIdleStrategy(2)));
@@ -169,6 +169,11 @@ final class StowageContender implements Contender {
                 fleet.keepAlive(chunks[i], 16L << 40);
             }
         }
+    }
+
+    /** Concurrent handshakes can time out on a member that has just started. */
+    private synchronized StowageClient connectInTurn(final SessionContext context) {
+        return StowageClient.connect(context);
     }
 
     private SessionContext manager(final int id) {
