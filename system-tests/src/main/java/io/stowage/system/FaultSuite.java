@@ -126,6 +126,9 @@ public final class FaultSuite {
         long validUntilNs = Long.MAX_VALUE;
         try (workload) {
             workload.start();
+            if (options.hasLongLog()) {
+                workload.startFiller();
+            }
             awaitHealing(workload);
             validUntilNs = runRounds(workload);
         } finally {

@@ -18,12 +18,13 @@ record Options(
         Duration duration,
         long seed,
         int members,
+        boolean hasLongLog,
         Set<FaultKind> kinds,
         List<String> settings,
         Path launcher,
         Path output) {
     static final String USAGE =
-            "usage: .ci/faults cluster SECONDS [SEED] [--members 3|5] [--faults KIND,...] [--without KIND,...] [--set KEY=VALUE]... [--launcher FILE] [--output DIRECTORY]";
+            "usage: .ci/faults cluster SECONDS [SEED] [--members 3|5] [--long-log] [--faults KIND,...] [--without KIND,...] [--set KEY=VALUE]... [--launcher FILE] [--output DIRECTORY]";
 
     static Options parse(final Path checkout, final List<String> arguments) {
         final Deque<String> rest = new ArrayDeque<>(arguments);
@@ -42,6 +43,9 @@ record Options(
                 case "--members" -> members = Integer.parseInt(next(rest));
                 case "--faults" -> kinds.retainAll(parseKinds(next(rest)));
                 case "--without" -> kinds.removeAll(parseKinds(next(rest)));
+                case "--long-log" ->
+                    Stream.of("term", "segment", "keep")
+                            .forEach(size -> settings.add("cluster.log-" + size + "-bytes=16MiB"));
                 case "--set" -> settings.add(next(rest));
                 case "--launcher" -> launcher = Path.of(next(rest));
                 case "--output" -> output = Path.of(next(rest));
@@ -58,7 +62,14 @@ record Options(
             throw new IllegalArgumentException(output + " holds the files of another run");
         }
         return new Options(
-                duration, seed, members, kinds, settings, launcher.toAbsolutePath(), output.toAbsolutePath());
+                duration,
+                seed,
+                members,
+                arguments.contains("--long-log"),
+                kinds,
+                settings,
+                launcher.toAbsolutePath(),
+                output.toAbsolutePath());
     }
 
     /**

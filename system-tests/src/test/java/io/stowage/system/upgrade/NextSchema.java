@@ -1,5 +1,6 @@
 package io.stowage.system.upgrade;
 
+import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.faults.Subprocess;
@@ -43,10 +44,24 @@ final class NextSchema {
             generate(schema, generated);
             requireNext(generated);
             compile(generated, classes);
+            writeLayouts(classes);
             return classes;
         } catch (final IOException e) {
             throw new AssertionError("the next version cannot be built: " + e, e);
         }
+    }
+
+    private static void writeLayouts(final Path classes) throws IOException {
+        final String name = "io/stowage/codecs/wire/layouts.txt";
+        final List<String> lines = new ArrayList<>();
+        for (final String line :
+                Files.readAllLines(ROOT.resolve("codecs/src/main/resources").resolve(name))) {
+            final int length = Integer.parseInt(line.substring(line.lastIndexOf(' ') + 1));
+            final boolean isExtended = EXTENDED.stream().anyMatch(message -> line.startsWith(message + "Decoder "));
+            lines.add(line + ' ' + (isExtended ? length + Long.BYTES : length));
+        }
+        lines.add("AddedByTheNextVersionDecoder 99 " + CommandHeaderDecoder.ENCODED_LENGTH);
+        Files.write(classes.resolve(name), lines);
     }
 
     private static String text() throws IOException {
