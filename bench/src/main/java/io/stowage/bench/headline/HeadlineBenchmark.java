@@ -36,7 +36,7 @@ public final class HeadlineBenchmark {
      * Stowage's target throughput when clients reserve placements in advance, as a multiple of each other system's
      * throughput.
      */
-    private static final Map<String, Integer> PREFETCHING_TARGETS = Map.of("hdfs", 50, "ozone", 3);
+    private static final Map<String, Integer> PREFETCHING_TARGETS = Map.of("hdfs", 50, "ozone", 4);
 
     private static final int CLIENTS = 8;
     private static final int EXTENT_MANAGERS = 64;

@@ -63,7 +63,7 @@ final class Targets {
      * the peers only choose.
      */
     private void addPeers() {
-        add("fastest peer at 10,000 chunks / ours", Relation.AT_LEAST, 20, timesFaster(_ -> true), "");
+        add("fastest peer at 10,000 chunks / ours", Relation.AT_LEAST, 50, timesFaster(_ -> true), "");
         add(
                 "fastest peer that considers capacity / ours",
                 Relation.AT_LEAST,

@@ -34,7 +34,7 @@ public record ProductionReport(
         ratio(out, "median / etcd", Figure.MEDIAN, etcd.get(Figure.MEDIAN), Relation.AT_MOST, 0.7);
         ratio(out, "p99 / etcd", Figure.P99, etcd.get(Figure.P99), Relation.AT_MOST, 1);
         ratio(out, "16 clients / etcd", Figure.CLIENTS, etcd.get(Figure.CLIENTS), Relation.AT_LEAST, 3);
-        ratio(out, "pipelined / etcd", Figure.PIPELINED, etcd.get(Figure.PIPELINED), Relation.AT_LEAST, 15);
+        ratio(out, "pipelined / etcd", Figure.PIPELINED, etcd.get(Figure.PIPELINED), Relation.AT_LEAST, 25);
         ratio(out, "idle CPU, no clients / etcd", Figure.IDLE_CPU, etcd.get(Figure.IDLE_CPU), Relation.AT_MOST, 2);
         ratio(
                 out,

@@ -91,7 +91,7 @@ class TargetsTest {
     void shouldPrintSpeedRatios() {
         final String text = report(160, 1.002, 0, SOUND).text();
 
-        assertThat(text).containsPattern("peer-blind +10,000 +0 .* 25\\.0 ");
+        assertThat(text).containsPattern("peer-blind +10,000 +0 .* 55\\.0 ");
         assertThat(text).containsPattern("fastest peer that considers capacity / ours +>= +50 +75 +met");
         assertThat(text).contains("note: CRUSH is left out");
         assertThat(text)
@@ -117,7 +117,7 @@ class TargetsTest {
                 timing(RequestShape.BATCHED, true, 10_000, 90, ns * 1.5, 0),
                 timing(RequestShape.SINGLE, true, 10_000, 0, ns * 1.8, 0),
                 timing(RequestShape.CODED, true, 10_000, 0, 1_500, 0),
-                timing("peer-blind", false, 10_000, 0, 4_000, 5_000),
+                timing("peer-blind", false, 10_000, 0, 8_800, 10_000),
                 timing("peer-aware", true, 10_000, 0, 12_000, 20_000));
         final List<Filling> fillings =
                 List.of(filling(RequestShape.BATCHED, maxOverMean, rackViolations), filling("peer-blind", 1.2, 77));
