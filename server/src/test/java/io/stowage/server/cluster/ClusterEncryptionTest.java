@@ -1,6 +1,5 @@
 package io.stowage.server.cluster;
 
-import io.stowage.codecs.ResultCode;
 import static io.stowage.server.cluster.MemberDirectories.awaitCaughtUp;
 import static io.stowage.server.cluster.MemberDirectories.createPool;
 import static io.stowage.server.cluster.MemberDirectories.pools;
@@ -15,6 +14,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
 import io.stowage.client.OwnDriver;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.RevocationKind;
 import io.stowage.codecs.Role;
 import io.stowage.server.admin.AdminSettings;
@@ -77,12 +77,17 @@ class ClusterEncryptionTest {
             awaitCaughtUp(cluster, 0, 1, 2);
             assertThat(pools(cluster)).contains("mixed", "required", "missed");
 
-// Followers read the datagrams of long entries in bulk.
-try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
-for (int i = 0; i < 8; i++) { client.send(new UnsafeBuffer(new byte[32 << 10])); }
-assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0.1", "after"))).isEqualTo(ResultCode.OK);
-}
-for (int id = 0; id < 3; id++) { assertThat(metric(cluster.member(id), "invalid_frames_total")).isZero(); }
+            // Followers read the datagrams of long entries in bulk.
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                for (int i = 0; i < 8; i++) {
+                    client.send(new UnsafeBuffer(new byte[32 << 10]));
+                }
+                assertThat(client.sendWithRetry(() -> client.frames.registerNode("10.0.0.1", "after")))
+                        .isEqualTo(ResultCode.OK);
+            }
+            for (int id = 0; id < 3; id++) {
+                assertThat(metric(cluster.member(id), "invalid_frames_total")).isZero();
+            }
         }
     }
 
