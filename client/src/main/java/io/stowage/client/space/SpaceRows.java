@@ -2,7 +2,6 @@ package io.stowage.client.space;
 
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
-import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -215,10 +214,8 @@ final class SpaceRows {
         }
     }
 
-    /** Adds to a field of a row whose key was just read, which has checked the row's bounds. */
     private void add(final int index, final long delta) {
-        final long address = rows.addressOffset() + index;
-        UnsafeApi.putLong(address, UnsafeApi.getLong(address) + delta);
+        rows.putLong(index, rows.getLong(index) + delta);
     }
 
     /** Fibonacci hashing of the chunk id, under which consecutive ids hardly ever collide. */
