@@ -57,7 +57,7 @@ class HeadlineTest {
         assertThat(text)
                 .containsPattern("8 clients +400 +10 +100 +-")
                 .containsPattern("hdfs-namenode +>= +50 +40 +missed")
-                .containsPattern("ozone-scm +>= +3 +4 +met");
+                .containsPattern("ozone-scm +>= +4 +4 +met");
     }
 
     private static DurableReport.Figures figures(
