@@ -53,7 +53,8 @@ public final class ExtentSettings {
     public ExtentSettings() {}
 
     /**
-     * Sets the time after which an unanswered request ends with an unknown outcome.
+     * Sets the time after which an unanswered request ends with an unknown outcome. A space report gets this time for
+     * every 4,096 rows, up to 24 times.
      *
      * @param timeoutNs the timeout in nanoseconds.
      * @return these settings.

@@ -11,7 +11,9 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.codecs.wire.SpaceRowsWriter;
+import java.util.Arrays;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.Hashing;
 
 /**
  * Sends full space reports, one at a time. It (1) raises the space version to {@code x}; (2) waits until all requests
@@ -29,6 +31,8 @@ final class SpaceReport {
 
     /** Bounds the unanswered rows. A whole report could wait in socket buffers until it timed out, and so could each retry. */
     private static final int WINDOW_ROWS = 4_096;
+
+    private static final int MAX_TIMEOUTS = 24;
 
     private final ExtentSettings settings;
     private final ExtentLedger ledger;
@@ -51,6 +55,11 @@ final class SpaceReport {
     private long lastCorrelationId;
     private long effects;
     private long effectsAtRaise = -1;
+
+    /** A large report's rows as chunk ID and slot, sorted so that the server reads its tables sequentially. */
+    private long[] sorted = {};
+
+    private int sortedCount;
     private int cursor;
     private int unanswered;
     private int rowCount;
@@ -212,11 +221,25 @@ final class SpaceReport {
         ledger.fold(version);
         ledger.freeze();
         deltas.onFolded();
+        sortIfLarge(ledger.base());
         cursor = 0;
         rowCount = 0;
         checksum = 0;
         state = ReportState.BEGIN;
         return 1;
+    }
+
+    private void sortIfLarge(final SpaceRows base) {
+        sortedCount = 0;
+        if (base.used() > WINDOW_ROWS) {
+            sorted = sorted.length < base.used() ? new long[base.capacity()] : sorted;
+            for (int slot = 0; slot < base.capacity(); slot++) {
+                if (base.keyAt(slot) != 0) {
+                    sorted[sortedCount++] = Hashing.compoundKey(SpaceRows.chunk(base.keyAt(slot)), slot);
+                }
+            }
+            Arrays.sort(sorted, 0, sortedCount);
+        }
     }
 
     private int sendBegin(final FrameSink sink) {
@@ -243,10 +266,12 @@ final class SpaceReport {
         }
         final long correlationId = identity.nextCorrelationId();
         identity.writeTo(rows.wrap(buffer, false, version), correlationId);
-        int slot = cursor;
+        final int last = sortedCount > 0 ? sortedCount : base.capacity();
+        int next = cursor;
         int count = 0;
         long sum = 0;
-        while (slot < base.capacity() && count < limit) {
+        while (next < last && count < limit) {
+            final int slot = sortedCount > 0 ? (int) sorted[next] : next;
             final long key = base.keyAt(slot);
             if (key != 0 && !base.isZeroAt(slot)) {
                 sum += rows.row(
@@ -265,7 +290,7 @@ final class SpaceReport {
                         base.prefetchedBytesAt(slot));
                 count++;
             }
-            slot++;
+            next++;
         }
         if (count > 0) {
             if (sink.offer(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + rows.encodedLength()) < 0) {
@@ -273,12 +298,12 @@ final class SpaceReport {
             }
             lastCorrelationId = correlationId;
             unanswered++;
-            deadlineNs = nowNs + settings.requestTimeoutNs();
+            deadlineNs = nowNs + timeoutNs();
         }
-        cursor = slot;
+        cursor = next;
         rowCount += count;
         checksum += sum;
-        if (cursor == base.capacity()) {
+        if (cursor == last) {
             state = ReportState.END;
         }
         return 1;
@@ -293,9 +318,15 @@ final class SpaceReport {
             return 0;
         }
         lastCorrelationId = correlationId;
-        deadlineNs = nowNs + settings.requestTimeoutNs();
+        deadlineNs = nowNs + timeoutNs();
         state = ReportState.AWAIT_REPLY;
         return 1;
+    }
+
+    /** Grows with the rows sent: large reports queue behind each other, and their retries would do so forever. */
+    private long timeoutNs() {
+        final long unitNs = Math.min(settings.requestTimeoutNs(), Long.MAX_VALUE / MAX_TIMEOUTS);
+        return unitNs * Math.clamp(rowCount / WINDOW_ROWS, 1, MAX_TIMEOUTS);
     }
 
     private int failIfLate(final long nowNs) {
