@@ -3,6 +3,7 @@ package io.stowage.server.datagram;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.engine.Engine;
 import io.stowage.server.ingress.JournalState;
 import io.stowage.server.ingress.RequestSink;
 import io.stowage.server.ingress.RequestValidator;
@@ -23,6 +24,7 @@ public final class DatagramAdapter implements ControlledMessageHandler, SessionI
     private final RequestSink requests;
     private final JournalState journal;
     private final UnloggedKeepAlives keepAlives;
+    private final RegistrationPacer registrations;
     private final RefusalFrame refusal = new RefusalFrame();
     private int sender;
     private long refusedCount;
@@ -42,12 +44,14 @@ public final class DatagramAdapter implements ControlledMessageHandler, SessionI
             final int maxFrameLength,
             final RequestSink requests,
             final JournalState journal,
-            final UnloggedKeepAlives keepAlives) {
+            final UnloggedKeepAlives keepAlives,
+            final RegistrationPacer registrations) {
         this.link = link;
         this.validator = new RequestValidator(authorisation, clusterHigh, clusterLow, maxFrameLength);
         this.requests = requests;
         this.journal = journal;
         this.keepAlives = keepAlives;
+        this.registrations = registrations;
     }
 
     /**
@@ -93,7 +97,9 @@ public final class DatagramAdapter implements ControlledMessageHandler, SessionI
                 if (keepAlives.tryAnswer(sessionId, buffer, offset, frameLength)) {
                     break;
                 }
-                if (journal.hasSpace()) {
+                if (!registrations.admits(sender, Engine.templateId(buffer, offset, frameLength))) {
+                    refuse(sessionId, ResultCode.BUSY, Reason.NONE, 0, 0);
+                } else if (journal.hasSpace()) {
                     requests.addCommand(sessionId, buffer, offset, frameLength);
                 } else {
                     refuse(sessionId, ResultCode.BUSY, Reason.DISK_FULL, journal.neededBytes(), journal.freeBytes());

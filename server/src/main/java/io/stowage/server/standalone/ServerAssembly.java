@@ -17,6 +17,7 @@ import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.datagram.DatagramListener;
+import io.stowage.server.datagram.RegistrationPacer;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.driver.EmbeddedDriver;
@@ -173,7 +174,8 @@ public final class ServerAssembly implements AutoCloseable {
                         ctx.maxCommandBytes(),
                         state.batch(),
                         state.log(),
-                        keepAlives);
+                        keepAlives,
+                        new RegistrationPacer(table::size, ctx.nanoClock()));
         final ServerAgent.Clients clients =
                 new ServerAgent.Clients(ingresses, datagramAdapter, supervisor, keepAlives, replies);
         this.agent = new ServerAgent(ctx, aeron, driverInvoker, host, state, clients, counters);

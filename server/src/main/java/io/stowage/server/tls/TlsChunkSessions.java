@@ -1,7 +1,9 @@
 package io.stowage.server.tls;
 
+import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.engine.Engine;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.door.DoorHost;
@@ -30,6 +32,9 @@ final class TlsChunkSessions implements MessageHandler {
      */
     private static final int MAX_FRAME_LENGTH = 64 << 10;
 
+    /** A session with more unanswered requests is pipelining, and expects every reply. */
+    private static final int MAX_RETRIES = 3;
+
     private final DatagramLink link;
     private final DatagramHost host;
     private final int maxSessions;
@@ -45,6 +50,7 @@ final class TlsChunkSessions implements MessageHandler {
     private final class ChunkSession implements TlsClientSession.Upstream {
         private final TlsClientSession session;
         private long id;
+        private int unanswered;
 
         ChunkSession(final TlsClientSession session) {
             this.session = session;
@@ -56,7 +62,15 @@ final class TlsChunkSessions implements MessageHandler {
 
         @Override
         public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
-            return link.request(id, session.claim.sender(), buffer, offset, length);
+            if (link.request(id, session.claim.sender(), buffer, offset, length)) {
+                unanswered++;
+                return true;
+            }
+            // Drop a retry during a long pause. Back pressure would also hold the probes behind it, and end the
+            // connection.
+            return unanswered > 0
+                    && unanswered <= MAX_RETRIES
+                    && Engine.templateId(buffer, offset, length) == KeepAliveDecoder.TEMPLATE_ID;
         }
 
         @Override
@@ -127,6 +141,7 @@ final class TlsChunkSessions implements MessageHandler {
         if (kind == DatagramLink.REPLY) {
             final ChunkSession row = byId.get(to);
             if (row != null) {
+                row.unanswered = Math.max(0, row.unanswered - 1);
                 send(row.session, buffer, index, length);
             }
             return;

@@ -15,7 +15,10 @@ import io.stowage.server.session.Authorisation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -40,12 +43,61 @@ class DatagramAdapterTest {
 
         try (Engine engine = new Engine(Limits.small())) {
             final UnloggedKeepAlives unlogged = new UnloggedKeepAlives(engine, ReplySink.NONE, 1);
-            final DatagramAdapter adapter =
-                    new DatagramAdapter(link, new Authorisation(true), 1, 2, 4 << 10, log, log, unlogged);
+            final DatagramAdapter adapter = new DatagramAdapter(
+                    link,
+                    new Authorisation(true),
+                    1,
+                    2,
+                    4 << 10,
+                    log,
+                    log,
+                    unlogged,
+                    new RegistrationPacer(() -> 0, () -> 0));
             adapter.poll(100);
 
             assertThat(log.accepted).containsExactly(RegisterNodeDecoder.TEMPLATE_ID);
             assertThat(adapter.refusedCount()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void shouldDelayOnlyNewChunksWhenEventsHaveManyRecipients() {
+        final DatagramLink link = new DatagramLink(1 << 20);
+        final CachedNanoClock clock = new CachedNanoClock();
+        final Log log = new Log();
+        try (Engine engine = new Engine(Limits.small())) {
+            final UnloggedKeepAlives unlogged = new UnloggedKeepAlives(engine, ReplySink.NONE, 1);
+            final DatagramAdapter adapter = new DatagramAdapter(
+                    link,
+                    new Authorisation(true),
+                    1,
+                    2,
+                    4 << 10,
+                    log,
+                    log,
+                    unlogged,
+                    new RegistrationPacer(() -> 1_024, clock));
+            final IntUnaryOperator acceptedOf500 = sender -> {
+                final UnsafeBuffer frame =
+                        new FrameBuilder().as(CLUSTER, Role.CHUNK, sender).registerNode("10.0.0.1", "n1");
+                log.accepted.clear();
+                for (int i = 0; i < 500; i++) {
+                    link.request(1, sender, frame, 0, frame.capacity());
+                }
+                adapter.poll(500);
+                return log.accepted.size();
+            };
+
+            final int burst = acceptedOf500.applyAsInt(0);
+            assertThat(burst).isBetween(10, 100);
+            assertThat(adapter.refusedCount()).isEqualTo(500 - burst);
+            assertThat(acceptedOf500.applyAsInt(0)).isZero();
+            assertThat(acceptedOf500.applyAsInt(CHUNK))
+                    .as("a chunk that restarts")
+                    .isEqualTo(500);
+
+            clock.advance(TimeUnit.HOURS.toNanos(1));
+            assertThat(acceptedOf500.applyAsInt(0)).as("after an idle hour").isEqualTo(burst);
         }
     }
 

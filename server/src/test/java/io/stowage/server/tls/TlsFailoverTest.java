@@ -13,6 +13,7 @@ import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
+import io.stowage.engine.Limits;
 import io.stowage.faults.Authority;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.config.Key;
@@ -36,6 +37,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,6 +175,41 @@ class TlsFailoverTest {
         }
     }
 
+    @Test
+    void shouldKeepReadingFromANodeWhileTheEngineIsPaused(@TempDir final Path directory) throws IOException {
+        final Authority authority = new Authority(directory);
+        try (Member leader = new Member(0, authority.server())) {
+            // given: a keepalive waits in a queue that is full
+            final TlsConnector node = new TlsConnector(new TlsFiles(authority.ca(), null, null));
+            final Runnable addChunk = () -> chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                    .session(new SessionContext()
+                            .channel("tls:localhost:" + leader.listener.port())
+                            .tls(node)
+                            .senderId(chunks.size() + 1)
+                            .incarnation(1)
+                            .nanoClock(() -> nowNs)
+                            .errorHandler(error -> errors.add(error.toString())))
+                    .probe(measurement -> {})
+                    .registration(ChunkRegistration.of("n1", "10.0.0.1", 10_201 + chunks.size()))));
+            addChunk.run();
+            await(leader.link::hasRequests);
+            final UnsafeBuffer filler = new UnsafeBuffer(new byte[Long.BYTES]);
+            while (leader.link.request(0, 0, filler, 0, filler.capacity())) {
+                Thread.onSpinWait();
+            }
+
+            // when the chunk retries
+            advance(5_000);
+            addChunk.run();
+
+            // then the frames behind that are still read
+            await(this::areAllConnected);
+            assertThat(errors).isEmpty();
+        } finally {
+            CloseHelper.closeAll(chunks);
+        }
+    }
+
     private boolean areAllConnected() {
         return chunks.stream().noneMatch(chunk -> chunk.state() == ChunkState.DISCONNECTED);
     }
@@ -198,6 +235,7 @@ class TlsFailoverTest {
 
         final AtomicInteger sessions = new AtomicInteger();
         final AtomicInteger refusals = new AtomicInteger();
+        final DatagramLink link = new DatagramLink(Limits.small());
         final TlsListener listener;
         final int id;
         volatile boolean isLeading;
@@ -221,7 +259,7 @@ class TlsFailoverTest {
                             new UUID(1, 2),
                             Protocol.IPC_CHANNEL,
                             this,
-                            new DoorHost.ChunkWay(new DatagramLink(ctx.limits()), this),
+                            new DoorHost.ChunkWay(link, this),
                             LangUtil::rethrowUnchecked));
         }
 

@@ -9,6 +9,7 @@ import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.cluster.session.MemberSession;
 import io.stowage.server.datagram.DatagramAdapter;
+import io.stowage.server.datagram.RegistrationPacer;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.ingress.JournalState;
 import io.stowage.server.ingress.RequestSink;
@@ -43,6 +44,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
     private final ClusterSessions sessions;
     private final ClusterReplies replies;
     private final DatagramAdapter adapter;
+    private final FairTurn turn;
     private final UnloggedKeepAlives keepAlives;
     private final HostEntryFrames hostFrames = new HostEntryFrames();
     private final ChunkFrames batch;
@@ -75,8 +77,10 @@ public final class ChunkFeed implements RequestSink, JournalState {
         this.batch = new ChunkFrames(ctx.clusterId(), Secrets.senderOf(ctx.memberId()), capacity(ctx));
         this.maxFrameLength = maxFrameLength(ctx);
         this.keepAlives = new UnloggedKeepAlives(engine, replies, ctx.limits().chunks());
+        final RegistrationPacer pacer = new RegistrationPacer(sessions::size, System::nanoTime);
         this.adapter = new DatagramAdapter(
-                listener.link(), authorisation, clusterHigh, clusterLow, maxFrameLength, this, this, keepAlives);
+                listener.link(), authorisation, clusterHigh, clusterLow, maxFrameLength, this, this, keepAlives, pacer);
+        this.turn = new FairTurn(() -> adapter.poll(FRAME_LIMIT), FRAME_LIMIT, System::nanoTime);
     }
 
     private static int capacity(final ClusterMemberContext ctx) {
@@ -134,9 +138,17 @@ public final class ChunkFeed implements RequestSink, JournalState {
             if (nowNs - nextLiveChunksNs >= 0 && tryAddLiveChunks()) {
                 nextLiveChunksNs = nowNs + LIVE_CHUNKS_INTERVAL_NS;
             }
-            workCount += adapter.poll(FRAME_LIMIT);
+            workCount += turn.take();
         }
         return workCount;
+    }
+
+    /** Call between log entries, so that a series of expensive ones does not hold up the keepalives. */
+    public void workIfOverdue(final long nowNs) {
+        if (isServing && turn.isOverdue(nowNs)) {
+            work(nowNs);
+            listener.link().wakeListeners(ctx.media().wakeups());
+        }
     }
 
     /**

@@ -102,6 +102,7 @@ public final class StowageService implements ClusteredService {
     private @Nullable ChunkFeed chunkFeed;
     private boolean isBusy;
 
+    private long appliedAtNs = System.nanoTime();
     private long droppedCount;
     private long refusedCount;
     private long queryCount;
@@ -248,6 +249,9 @@ public final class StowageService implements ClusteredService {
             onFrame(session, timestamp, buffer, offset, length);
             replies().closeMarkedSessions();
             logPages.onEntry(timestamp, buffer, header);
+            if (chunkFeed != null) {
+                chunkFeed.workIfOverdue(appliedAtNs);
+            }
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
         } finally {
@@ -624,7 +628,8 @@ public final class StowageService implements ClusteredService {
                 offset,
                 length,
                 replies().isLeading() ? replies() : ReplySink.NONE);
-        progress.snapshotCost.onEntry(beganNs, meter.applied(1, 1, position));
+        appliedAtNs = beganNs + meter.applied(1, 1, position);
+        progress.snapshotCost.onEntry(beganNs, appliedAtNs - beganNs);
         coordinator().onApplied(cluster().logPosition(), buffer, offset, length);
         progress.applied(position, engine.commands());
     }
