@@ -42,6 +42,7 @@ public final class Daemons implements AutoCloseable {
     private long polls;
     private long acks;
     private long lost;
+    private long servedErrors;
     private String lastError = "";
 
     /** Starts connecting. {@code sessions} creates the session settings of a chunk from the number of its node. */
@@ -57,7 +58,7 @@ public final class Daemons implements AutoCloseable {
     private ChunkClient client(final int number, final IntFunction<SessionContext> sessions) {
         final int node = number / perNode;
         return ChunkClient.asyncConnect(new ChunkClient.Context()
-                .session(sessions.apply(node).errorHandler(this::onError))
+                .session(sessions.apply(node).errorHandler(error -> onError(number, error)))
                 .registration(new ChunkRegistration(
                         "n" + node,
                         "10." + (node >> 16) + "." + (node >> 8 & 0xFF) + "." + (node & 0xFF),
@@ -79,8 +80,9 @@ public final class Daemons implements AutoCloseable {
                 }));
     }
 
-    private void onError(final Throwable error) {
+    private void onError(final int number, final Throwable error) {
         lost++;
+        servedErrors += acked.get(number) ? 1 : 0;
         lastError = String.valueOf(error.getMessage());
     }
 
@@ -137,6 +139,11 @@ public final class Daemons implements AutoCloseable {
     /** Returns the number of lost sessions and failed connection attempts. */
     long lost() {
         return lost;
+    }
+
+    /** Returns the number of errors of daemons that had already been acknowledged. */
+    long servedErrors() {
+        return servedErrors;
     }
 
     @Override

@@ -28,19 +28,20 @@ import java.util.function.Supplier;
  * reconnection.
  */
 public final class FleetBenchmark {
-    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long OPERATOR_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long PROGRESS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int CHUNKS_PER_TLS_NODE = 100;
 
     private FleetBenchmark() {}
 
     /** The times until all chunks and all extent managers were connected. */
-    private record Served(long chunksMs, long managersMs, long chunkErrors) {}
+    private record Served(long chunksMs, long managersMs) {}
 
     /**
      * Runs the benchmark.
      *
-     * @throws BenchException if the clients do not all connect within five minutes.
+     * @throws BenchException if the clients do not all connect within ten minutes.
      */
     public static FleetReport run(final FleetOptions options, final PrintStream progress) {
         try (RunDirectory directory = new RunDirectory(options.directory())) {
@@ -71,8 +72,8 @@ public final class FleetBenchmark {
         final long descriptorsBefore = server.descriptors();
         final long heapBefore = liveHeapBytes();
         progress.println("connecting " + options.chunks() + " daemons and " + options.managers() + " extent managers");
-        final BlockingOperator watcher = operator(fleet, secrets);
-        final CompletableFuture<Long> health = inBackground(() -> allHealthyNs(watcher, options.chunks()));
+        final HealthWatch watch = new HealthWatch(() -> operator(fleet, secrets), options.chunks());
+        final CompletableFuture<Long> health = watch.allHealthyNs;
         final var threads = ManagementFactory.getThreadMXBean();
         final long ownAtBeginNs = threads.getCurrentThreadCpuTime();
         final double processorAtBegin = server.cpuSeconds();
@@ -83,7 +84,7 @@ public final class FleetBenchmark {
                 options.isTls() ? CHUNKS_PER_TLS_NODE : Daemons.CHUNKS_PER_NODE,
                 node -> session(fleet.chunkChannel(), secrets, nodes, node).incarnation(1),
                 options.lateMs())) {
-            final Served connected = awaitAll(beginNs, daemons, managers, health);
+            final Served connected = awaitAll(beginNs, daemons, managers, health, progress);
             final long connectWorkNs = threads.getCurrentThreadCpuTime() - ownAtBeginNs;
             final double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
 
@@ -116,9 +117,8 @@ public final class FleetBenchmark {
             while (!scale.isDone()) {
                 daemons.round();
             }
-            final long servedErrors = daemons.lost() - connected.chunkErrors();
+            final long servedErrors = daemons.servedErrors();
             final long managersErrors = managers.lost();
-            final long heapBytes = liveHeapBytes() - heapBefore;
 
             if (daemons.lost() > 0) {
                 progress.println("the last error of a daemon: " + daemons.lastError());
@@ -130,7 +130,14 @@ public final class FleetBenchmark {
             daemons.resetAcks();
             managers.resetReady();
             fleet.restoreService();
-            final Served again = awaitAll(againNs, daemons, managers, health);
+            final Served again = awaitAll(againNs, daemons, managers, health, progress);
+            final CompletableFuture<Integer> mostLost = watch.finish();
+            while (!mostLost.isDone()) {
+                daemons.round();
+            }
+            final long leaderChanges = fleet.leaderChanges();
+            // Last, because a full collection stalls the daemons.
+            final long heapBytes = liveHeapBytes() - heapBefore;
             return new FleetReport(
                     options.chunks(),
                     options.lateMs(),
@@ -157,6 +164,8 @@ public final class FleetBenchmark {
                     statusMs.join(),
                     servedErrors,
                     managersErrors,
+                    mostLost.join(),
+                    leaderChanges,
                     scale.join().orElse(null));
         }
     }
@@ -184,15 +193,6 @@ public final class FleetBenchmark {
         return CompletableFuture.supplyAsync(task, Thread.ofPlatform().daemon()::start);
     }
 
-    private static long allHealthyNs(final BlockingOperator operator, final int chunks) {
-        try (operator) {
-            while (operator.status().healthy() < chunks) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-            }
-            return System.nanoTime();
-        }
-    }
-
     /** Connects an operator and queries the status every five seconds, until the given time. */
     private static long slowestStatusMs(final FleetServer fleet, final Path secrets, final long endNs) {
         long longestNs = 0;
@@ -213,18 +213,32 @@ public final class FleetBenchmark {
     }
 
     private static Served awaitAll(
-            final long startNs, final Daemons daemons, final Managers managers, final CompletableFuture<Long> health) {
+            final long startNs,
+            final Daemons daemons,
+            final Managers managers,
+            final CompletableFuture<Long> health,
+            final PrintStream progress) {
         long chunksMs = -1;
         long managersMs = -1;
-        long chunkErrors = 0;
+        long nextProgressNs = PROGRESS_INTERVAL_NS;
         while (chunksMs < 0 || managersMs < 0 || !health.isDone()) {
             daemons.round();
             final long elapsedNs = System.nanoTime() - startNs;
             if (elapsedNs > TIMEOUT_NS) {
-                throw new BenchException("after five minutes, only " + daemons.ackedCount() + " daemons and "
+                throw new BenchException("after ten minutes, only " + daemons.ackedCount() + " daemons and "
                         + managers.readyCount() + " extent managers are served");
             }
-            chunkErrors = chunksMs < 0 ? daemons.lost() : chunkErrors;
+            if (elapsedNs > nextProgressNs) {
+                nextProgressNs = elapsedNs + PROGRESS_INTERVAL_NS;
+                progress.printf(
+                        "%d s: %d daemons and %d extent managers served; %d and %d errors %s%n",
+                        elapsedNs / 1_000_000_000,
+                        daemons.ackedCount(),
+                        managers.readyCount(),
+                        daemons.lost(),
+                        managers.lost(),
+                        daemons.lastError());
+            }
             if (daemons.areAllAcked()) {
                 managers.isStarted = true;
             }
@@ -232,6 +246,6 @@ public final class FleetBenchmark {
             managersMs =
                     managersMs < 0 && managers.areAllReady() ? TimeUnit.NANOSECONDS.toMillis(elapsedNs) : managersMs;
         }
-        return new Served(chunksMs, managersMs, chunkErrors);
+        return new Served(chunksMs, managersMs);
     }
 }

@@ -27,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param managersLost extent manager sessions lost in the steady state.
  * @param managersAgainMs the time from the kill until all extent managers had reconnected.
  * @param statusMs the longest time for an operator to connect and query the status.
- * @param servedErrors the daemons' errors from when all were acknowledged until the kill.
- * @param managersErrors the extent managers' errors until the kill. An election would cause both kinds.
+ * @param servedErrors each daemon's errors from its first acknowledgement until the kill.
+ * @param managersErrors the extent managers' errors until the kill.
+ * @param mostLost the most chunks that were LOST at once, sampled five times a second.
+ * @param leaderChanges the changes of leader in the whole run. The kill causes one.
  */
 public record FleetReport(
         int chunks,
@@ -56,6 +58,8 @@ public record FleetReport(
         long statusMs,
         long servedErrors,
         long managersErrors,
+        int mostLost,
+        long leaderChanges,
         @Nullable ScaleFigures scale)
         implements Report {
 
@@ -79,7 +83,9 @@ public record FleetReport(
         out.value("server: log growth", "%,d KiB/s", logBytesPerSecond >> 10);
         out.value("all reconnected after kill -9", "%,d ms", againMs);
         out.value("slowest status query", "%,d ms", statusMs);
-        out.value("errors of daemons after all were served", "%,d", servedErrors);
+        out.value("errors of daemons that were being served", "%,d", servedErrors);
+        out.value("most chunks LOST", "%,d", mostLost);
+        out.value("leader changes", "%,d", leaderChanges);
         if (scale != null) {
             out.value("stowage status", "%,d ms", scale.statusCommandMs());
             out.value("snapshot pause", "%,d ms", scale.snapshotPauseMs());

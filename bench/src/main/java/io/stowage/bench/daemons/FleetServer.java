@@ -31,6 +31,11 @@ interface FleetServer extends AutoCloseable {
     /** Restarts a standalone server after {@link #kill}. Does nothing for a cluster, which fails over by itself. */
     default void restoreService() {}
 
+    /** Returns how often a new leader has taken over. */
+    default long leaderChanges() {
+        return 0;
+    }
+
     @Override
     void close();
 }

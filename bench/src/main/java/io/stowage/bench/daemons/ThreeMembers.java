@@ -1,5 +1,6 @@
 package io.stowage.bench.daemons;
 
+import io.aeron.cluster.RecordingLog;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.Ports;
 import io.stowage.bench.harness.ServerProcess;
@@ -32,6 +33,7 @@ final class ThreeMembers implements FleetServer {
     private final List<ServerProcess> running = new ArrayList<>();
     private final ServerProcess leader;
     private final boolean isTls;
+    private volatile int local;
 
     ThreeMembers(final Path root, final Path secrets, final boolean isTls) {
         this.isTls = isTls;
@@ -43,6 +45,7 @@ final class ThreeMembers implements FleetServer {
                     home, ThreeMembers.class, home.toString(), members, "" + member, "" + secrets, "" + isTls));
         }
         leader = awaitLeader();
+        local = isTls ? running.indexOf(leader) : 0;
     }
 
     /**
@@ -97,7 +100,7 @@ final class ThreeMembers implements FleetServer {
 
     @Override
     public Path directory() {
-        return root.resolve("member-" + (isTls ? running.indexOf(leader) : 0));
+        return root.resolve("member-" + local);
     }
 
     @Override
@@ -108,8 +111,21 @@ final class ThreeMembers implements FleetServer {
     @Override
     public void kill() {
         leader.kill();
+        local = (running.indexOf(leader) + 1) % MEMBERS;
         running.remove(leader);
         leader.close();
+    }
+
+    @Override
+    public long leaderChanges() {
+        try (RecordingLog log = new RecordingLog(directory().resolve("cluster").toFile(), false)) {
+            // A ballot without a winner leaves an empty term.
+            return log.entries().stream()
+                            .mapToLong(entry -> entry.termBaseLogPosition)
+                            .distinct()
+                            .count()
+                    - 1;
+        }
     }
 
     @Override
