@@ -79,16 +79,16 @@ public final class Workload implements AutoCloseable {
         startSpaceClient("aeron-space", aeron(), 3);
     }
 
-    /** Adds up to 1 MiB of log a second, with long reservations that exclude every chunk. */
+    /** Adds up to 2 MiB of log a second, with long reservations that exclude every chunk. */
     public void startFiller() {
         final String request = """
                 {"command":"reserveForAllocation","em":4,"version":1,"items":[{"tier":"CAPACITY",
-                 "provision":"THICK","replicas":1,"extents":1,"exclude":[1,2%s]}]}""".formatted(",3".repeat(15_000));
+                 "provision":"THICK","replicas":1,"extents":1,"exclude":[1,2%s]}]}""".formatted(",3".repeat(50_000));
         threads.add(Thread.ofPlatform().daemon().name("filler").start(() -> {
             try (Connection connection = tls()) {
                 while (isRunning) {
                     connection.send(request);
-                    connection.idle(40);
+                    connection.idle(80);
                 }
             }
         }));
