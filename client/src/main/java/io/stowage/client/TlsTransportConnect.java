@@ -36,7 +36,8 @@ final class TlsTransportConnect implements TransportConnect {
     /** The longer retry delay for chunks: there are many of them, and no write waits for their sessions. */
     private static final long CHUNK_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** The delay before a follower is asked again, on the same connection. Half of it adds to the mean failover time. */
+    /** The delay before a follower is asked again, on the same connection. Half of it adds to the mean failover time,
+     * so it grows only when the members take longer than a failover, as in a replay. */
     private static final long FOLLOWER_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(40);
 
     private static final long DEAD_NS = TimeUnit.SECONDS.toNanos(4);
@@ -186,7 +187,7 @@ final class TlsTransportConnect implements TransportConnect {
                 notBeforeNs = nowNs
                         + (identity.role() == Role.CHUNK
                                 ? SuccessorSearch.chunkPauseNs(nowNs - begunNs)
-                                : FOLLOWER_PAUSE_NS);
+                                : Math.clamp((nowNs - begunNs) / 10 - PAUSE_NS, FOLLOWER_PAUSE_NS, CHUNK_PAUSE_NS));
             } else {
                 disconnect(nowNs);
             }

@@ -324,7 +324,7 @@ public final class TlsListener implements AutoCloseable {
         long pauseNs = 0;
         while (!isClosed) {
             try {
-                int work = pauseNs > 0 && wakeups.tls().beginSleep(wakeUp) ? loop.run(pauseNs) : loop.runNow();
+                int work = awaitSockets(wakeups, wakeUp, pauseNs);
                 wakeups.tls().endSleep();
                 final long nowNs = System.nanoTime();
                 work += frames.poll(nowNs);
@@ -350,6 +350,14 @@ public final class TlsListener implements AutoCloseable {
             }
         }
         shutDown();
+    }
+
+    private int awaitSockets(final Wakeups wakeups, final Runnable wakeUp, final long pauseNs) {
+        if (pauseNs > 0 && !frames.hasSessions() && !frames.hasRetries() && !host.isLeading()) {
+            // Only the sockets bring work, so the wake-ups of an election or a replay are ignored.
+            return loop.run(Math.max(pauseNs, IDLE_PAUSE_NS));
+        }
+        return pauseNs > 0 && wakeups.tls().beginSleep(wakeUp) ? loop.run(pauseNs) : loop.runNow();
     }
 
     /**

@@ -31,6 +31,7 @@ public final class StateHashPublisher implements AutoCloseable {
     private static final ErrorHandler SILENT = error -> {};
     private static final long POLL_INTERVAL_MS = 1_000;
     private static final long SESSION_POLL_MS = 10;
+    private static final long LEADER_POLL_MS = 100;
     private static final long RETRY_DELAY_MS = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     /** Consecutive failures before a warning is logged. */
@@ -131,8 +132,10 @@ public final class StateHashPublisher implements AutoCloseable {
     }
 
     private void poll() {
-        if (!unsent.isEmpty() && !trySendAll()) {
-            task.pause(RETRY_DELAY_MS);
+        // Each attempt costs key exchanges with all members, which would slow down an election or a replay.
+        final boolean isLed = hasLeader.getAsBoolean();
+        if (!unsent.isEmpty() && !(isLed && trySendAll())) {
+            task.pause(isLed ? RETRY_DELAY_MS : LEADER_POLL_MS);
             task.wake();
         }
     }

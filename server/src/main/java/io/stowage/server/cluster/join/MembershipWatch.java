@@ -46,6 +46,9 @@ final class MembershipWatch implements AutoCloseable {
     /** Fetching the state takes about as long as catching up on this much log. */
     private static final long FETCH_BYTES = 64 << 20;
 
+    /** A member that applies this much between two checks is replaying, which frequent checks would slow down. */
+    private static final long REPLAYING_BYTES = 128 << 10;
+
     private final ClusterMemberContext ctx;
     private final LogFiles files;
     private final OwnState own;
@@ -64,6 +67,7 @@ final class MembershipWatch implements AutoCloseable {
     private long hadAddressAtNs = System.nanoTime();
     private long checkedLogAtNs = System.nanoTime();
     private final long startNs = System.nanoTime();
+    private long applied;
     private boolean hasReadOrigin;
     private boolean hasReportedGap;
 
@@ -190,6 +194,11 @@ final class MembershipWatch implements AutoCloseable {
                 requireNoDuplicate();
                 requireCurrentAddress();
                 requireCatchUpPossible(rules);
+                final long before = applied;
+                applied = member.appliedPosition();
+                if (before > 0 && applied - before > REPLAYING_BYTES) {
+                    task.pause(SETTLED_PAUSE_MS);
+                }
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

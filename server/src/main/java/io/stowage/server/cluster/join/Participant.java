@@ -18,6 +18,9 @@ public interface Participant {
 
     long commitPosition();
 
+    /** Returns the log position that the service has reached. */
+    long appliedPosition();
+
     /** Returns the settings for connecting to the member's own archive. */
     AeronArchive.Context archive();
 }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -23,12 +24,14 @@ import org.slf4j.LoggerFactory;
 public final class Scrubber implements AutoCloseable {
     private static final long TICK_MS = 1_000;
     private static final long MIN_REST_NS = 10_000_000_000L;
+    private static final long STARTUP_DELAY_NS = 30_000_000_000L;
     private static final int REST_IN_PASSES = 30;
     private static final int BURST_BYTES = 1 << 20;
     private static final long BURST_PAUSE_MS = 16;
 
     private final LogFiles files;
     private final Host host;
+    private final BooleanSupplier isStarting;
     private final Consumer<Throwable> stop;
     private final ArchiveCheck archive;
     private final PeriodicTask task;
@@ -36,7 +39,13 @@ public final class Scrubber implements AutoCloseable {
     private long indexBytes;
     private long burstBytes;
 
-    public Scrubber(final LogFiles files, final Host host, final Aeron aeron, final Consumer<Throwable> stop) {
+    public Scrubber(
+            final LogFiles files,
+            final Host host,
+            final Aeron aeron,
+            final BooleanSupplier isStarting,
+            final Consumer<Throwable> stop) {
+        this.isStarting = isStarting;
         this.stop = stop;
         this.files = files;
         this.host = host;
@@ -60,7 +69,9 @@ public final class Scrubber implements AutoCloseable {
                 IndexChecksums.addMissing(files.recordingLog());
             }
             final boolean isUrgent = status.readableFrom.get() == StorageStatus.NEEDS_SNAPSHOT;
-            if (status.wantsScrub.getAndSet(false) || isUrgent || startNs - nextPassNs >= 0) {
+            // A pass would compete with the replay at startup.
+            final long delayNs = isStarting.getAsBoolean() ? STARTUP_DELAY_NS : 0;
+            if (status.wantsScrub.getAndSet(false) || isUrgent || startNs - nextPassNs >= delayNs) {
                 scrub(status);
                 final long passNs = status.isDamaged() || isUrgent ? 0 : System.nanoTime() - startNs;
                 nextPassNs = System.nanoTime() + Math.max(MIN_REST_NS, REST_IN_PASSES * passNs);

@@ -235,7 +235,11 @@ public final class MemberAssembly implements AutoCloseable {
                     memberProgress::logPosition,
                     MemberAssembly.this::takeSnapshot));
             opened.keep(new Scrubber(
-                    new LogFiles(ctx.directory()), host, archive.context().aeron(), failure::stop));
+                    new LogFiles(ctx.directory()),
+                    host,
+                    archive.context().aeron(),
+                    () -> !core.hasEverHadLeader(),
+                    failure::stop));
             opened.keep(StatusExchange.start(ctx, host, statuses, core::hasLeader, memberProgress::logPosition));
         }
 
@@ -256,6 +260,11 @@ public final class MemberAssembly implements AutoCloseable {
         @Override
         public int featureLevel() {
             return lock.mark().level();
+        }
+
+        @Override
+        public long appliedPosition() {
+            return memberProgress.logPosition();
         }
 
         @Override
