@@ -103,14 +103,12 @@ public final class Init implements Runnable {
         final Path path = directory.create();
         if (members != null) {
             final MemberEndpoints endpoints = MemberEndpoints.parseNew(members);
-            initMembers(path, endpoints);
-            if (endpoints.datagramChannel().isEmpty()) {
-                Invocation.of(spec)
-                        .terminal()
-                        .error(
-                                "warning: each member takes " + (MemberEndpoints.PORTS + 1)
-                                        + " ports from its base port; one that lacks the last accepts no datagrams from chunks");
-            }
+            // Restore and adopt accept such a list, because an existing cluster must be able to keep its addresses.
+if (endpoints.datagramChannel().isEmpty()) {
+throw new ToolException("each member takes " + (MemberEndpoints.PORTS + 1)
++ " ports from its base port; leave that many before the next member on its host, and below 65536");
+}
+initMembers(path, endpoints);
             return;
         }
         final Path configuration = LateSecrets.resolveDanglingLink(path.resolve(Settings.FILE));

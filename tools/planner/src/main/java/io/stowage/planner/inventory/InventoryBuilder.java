@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * each name gets one spelling, each node one location, and each disk is counted once.
  */
 final class InventoryBuilder {
-    private static final int NAMES_SHOWN = 5;
+    static final String NO_SIZE = "Left out with any data they hold, because they have no size";
+
+private static final int NAMES_SHOWN = 5;
     private static final Pattern INVISIBLE = Pattern.compile("[\\s\\p{Z}\\p{Cf}]");
 
     private final Hints hints;
@@ -144,7 +146,7 @@ final class InventoryBuilder {
             return;
         }
         if (found.capacityBytes() <= 0 && found.state() == Disk.State.UP) {
-            warn("Left out with any data they hold, because they have no size", found.title());
+            warn(NO_SIZE, found.title());
             return;
         }
         final Disk disk =

@@ -56,7 +56,9 @@ final class OzoneReader implements SystemReader {
             builder.warn("Ozone reports sizes only for datanodes that are healthy and in service; add the output of"
                     + " 'ozone admin datanode list --all' to count the others");
         }
-        datanodes.forEach((id, datanode) -> add(id, datanode, builder));
+        final HostNames hosts = new HostNames();
+datanodes.values().forEach(each -> hosts.add(Fields.text(each, "hostName"), Fields.text(each, "ipAddress")));
+datanodes.forEach((id, datanode) -> add(id, datanode, hosts, builder));
     }
 
     /**
@@ -105,8 +107,8 @@ final class OzoneReader implements SystemReader {
         }
     }
 
-    private static void add(final String id, final JsonNode datanode, final InventoryBuilder builder) {
-        final String host = Fields.text(datanode, "hostName", "ipAddress", "id");
+    private static void add(final String id, final JsonNode datanode, final HostNames hosts, final InventoryBuilder builder) {
+final String host = hosts.node(Fields.text(datanode, "hostName", "ipAddress", "id"), Fields.text(datanode, "ipAddress"), builder);
         final long used = Fields.scaled(datanode, 1, "ozoneUsed", "used");
         final long free = Stream.of("remaining", "ozoneAvailable", "filesystemAvailable")
                 .mapToLong(field -> Fields.scaled(datanode, 1, field))
