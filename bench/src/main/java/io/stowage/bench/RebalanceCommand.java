@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rebalance",
         description =
-                "Compare the bytes that balance moves with the minimum and with a threshold rule; measure drain estimates and planning cost.")
+                "Compare the bytes that balance moves with the minimum and with simple rules; measure drain estimates and planning cost.")
 final class RebalanceCommand extends BenchmarkCommand<RebalanceReport> {
 
     @Option(names = "--quick", description = "Small clusters and few runs: a smoke test.")

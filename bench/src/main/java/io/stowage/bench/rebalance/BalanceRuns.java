@@ -1,5 +1,6 @@
 package io.stowage.bench.rebalance;
 
+import java.util.LinkedHashMap;
 import io.stowage.bench.rebalance.BalanceScenario.Pace;
 import io.stowage.bench.rebalance.BalanceScenario.Trait;
 import io.stowage.bench.rebalance.RebalanceReport.Balance;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Runs the balance scenarios with the engine, and the basic ones also with a threshold rule for comparison. */
+/** Runs the balance scenarios with the engine, and the basic ones also with simple rules for comparison. */
 final class BalanceRuns {
     private static final int UNIT_EXTENTS = 500;
 
@@ -19,7 +20,7 @@ final class BalanceRuns {
 
     /**
      * Prepares the balance scenarios. A quick run uses about twenty chunks and 16 extent managers, and compares only
-     * the first scenario with threshold-based balancing.
+     * the first scenario with the simple rules.
      */
     BalanceRuns(final boolean isQuick, final long seed) {
         this.isQuick = isQuick;
@@ -65,8 +66,12 @@ final class BalanceRuns {
     }
 
     private Balance run(final BalanceScenario scenario, final boolean hasRivals) {
-        final Map<String, BalanceOutcome> naive =
-                hasRivals ? Map.of(ThresholdRun.TITLE, new ThresholdRun(scenario, seed).run()) : Map.of();
+        final Map<String, BalanceOutcome> naive = new LinkedHashMap<>();
+if (hasRivals) {
+for (final SimpleRuleRun.Rule rule : SimpleRuleRun.Rule.values()) {
+naive.put(rule.title, new SimpleRuleRun(scenario, rule, seed).run());
+}
+}
         try (ModelCluster cluster = new ModelCluster(scenario, seed)) {
             final long startMs = cluster.clock.nowMs();
             int periods = 0;

@@ -32,7 +32,7 @@ public record RebalanceReport(
      * The results of one scenario.
      *
      * @param idleBytes the bytes moved after the engine reported the cluster as even.
-     * @param naive the comparison rule's result by its name; empty if it did not run.
+     * @param naive the comparison rules' results by name; empty if they did not run.
      */
     public record Balance(
             String scenario,

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Draws the garbage per decision and the fill evenness of each policy, for the largest cluster of a run. */
 public final class PlacementCharts {
-    private static final Set<String> VARIANTS = Set.of(RequestShape.SINGLE, RequestShape.CODED);
+    private static final Set<String> VARIANTS = Set.of(RequestShape.SINGLE, RequestShape.CHOICE, RequestShape.CODED);
 
     private PlacementCharts() {}
 

@@ -1,5 +1,9 @@
 package io.stowage.bench.placement.own;
 
+import io.stowage.engine.snapshot.SnapshotLoader;
+import io.stowage.engine.state.Tables;
+import org.agrona.collections.MutableInteger;
+import org.agrona.ExpandableArrayBuffer;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Coding;
 import io.stowage.bench.fleet.FleetShape;
@@ -60,7 +64,17 @@ final class EngineCluster implements AutoCloseable {
         count++;
     }
 
-    /** Returns the id of the chunk with this index. */
+    /** Returns a copy of the engine's tables, which the caller must close. */
+Tables copyTables() {
+final ExpandableArrayBuffer state = new ExpandableArrayBuffer();
+final MutableInteger size = new MutableInteger();
+local.engine().snapshot((buffer, offset, length) -> state.putBytes(size.getAndAdd(length), buffer, offset, length));
+final Tables tables = new Tables(local.engine().limits());
+new SnapshotLoader(state, 0, size.get()).load(tables);
+return tables;
+}
+
+/** Returns the id of the chunk with this index. */
     int id(final int index) {
         return ids[index];
     }

@@ -1,5 +1,7 @@
 package io.stowage.bench.placement.own;
 
+import io.stowage.engine.state.Tables;
+import org.jspecify.annotations.Nullable;
 import com.sun.management.ThreadMXBean;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.Cluster;
@@ -38,14 +40,16 @@ final class EngineTiming {
 
     private final Locations locations = new Locations();
     private final EngineCluster own;
-    private final RequestShape shape;
+    private final @Nullable ChunkChoice choice;
+private final RequestShape shape;
     private final int slice;
     private long failures;
     private long ns;
     private long cpuNs;
     private long bytes;
 
-    private EngineTiming(final EngineCluster own, final RequestShape shape, final int slice) {
+    private EngineTiming(final EngineCluster own, final @Nullable Tables copy, final RequestShape shape, final int slice) {
+choice = copy == null ? null : new ChunkChoice(copy);
         this.own = own;
         this.shape = shape;
         this.slice = slice;
@@ -74,10 +78,12 @@ final class EngineTiming {
         try (EngineCluster own = new EngineCluster(cluster, 0)) {
             own.fill(used);
 
-            final Timing timing = new EngineTiming(own, shape, requests * shape.extentsPerRequest())
+            try (Tables copy = shape.name().equals(RequestShape.CHOICE) ? own.copyTables() : null) {
+final Timing timing = new EngineTiming(own, copy, shape, requests * shape.extentsPerRequest())
                     .measure(cluster.size(), fullPercent, decisions, batches);
             own.verify();
             return timing;
+}
         }
     }
 
@@ -127,12 +133,14 @@ final class EngineTiming {
         final long bytesBefore = THREADS.getCurrentThreadAllocatedBytes();
         final long cpuNsBefore = THREADS.getCurrentThreadCpuTime();
         final long nsBefore = System.nanoTime();
-        final int granted = decide();
+        final int granted = choice == null ? decide() : choice.choose(shape, slice);
         ns += System.nanoTime() - nsBefore;
         cpuNs += THREADS.getCurrentThreadCpuTime() - cpuNsBefore;
         bytes += THREADS.getCurrentThreadAllocatedBytes() - bytesBefore;
         failures += slice - granted;
-        own.dropReserved();
+        if (choice == null) {
+own.dropReserved();
+}
     }
 
     /** Requests the {@code slice} extents of one timed interval, and returns how many were granted. */

@@ -16,6 +16,9 @@ public record RequestShape(String name, int replicas, int data, int parity, long
     /** The name in reports for requests of one extent with three replicas. */
     public static final String SINGLE = "stowage-single";
 
+/** The name in reports for choosing the chunks of three replicas, without a request or reservation. */
+public static final String CHOICE = "stowage-choice";
+
     /** The name in reports for requests of 64 extents with 8+3 erasure coding. */
     public static final String CODED = "stowage-ec-8-3";
 
@@ -25,14 +28,11 @@ public record RequestShape(String name, int replicas, int data, int parity, long
     private static final int PARITY = 3;
     private static final long EXTENT_BYTES = 256L << 20;
 
-    /**
-     * Returns the request shape named {@link #BATCHED}, {@link #SINGLE} or {@link #CODED}, and throws for any other
-     * name.
-     */
+    /** Returns the request shape with one of the names above, and throws for any other name. */
     public static RequestShape named(final String name) {
         return switch (name) {
             case BATCHED -> replicas(name, REPLICAS, EXTENT_BYTES, BATCH);
-            case SINGLE -> replicas(name, REPLICAS, EXTENT_BYTES, 1);
+            case SINGLE, CHOICE -> replicas(name, REPLICAS, EXTENT_BYTES, 1);
             case CODED -> coded(name, DATA, PARITY, EXTENT_BYTES / DATA, BATCH);
             default -> throw new IllegalArgumentException("unknown Stowage policy: " + name);
         };
