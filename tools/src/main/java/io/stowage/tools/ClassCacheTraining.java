@@ -1,5 +1,7 @@
 package io.stowage.tools;
 
+import io.stowage.tools.cli.ProcessOutput;
+import io.stowage.tools.cli.ExitCode;
 import io.stowage.common.config.Settings;
 import io.stowage.engine.Engine;
 import io.stowage.server.StandaloneServer;
@@ -34,11 +36,10 @@ import java.util.jar.JarFile;
  * member with TLS.
  */
 final class ClassCacheTraining {
-    /** The system property with which the launcher marks a training run. */
-    static final String PROPERTY = "launcher.learns";
+    
 
     private static final List<List<String>> COMMANDS = List.of(
-            List.of("status"),
+            List.of("status"), List.of("status", "--json"),
             List.of("chunk", "list"),
             List.of("node", "list"),
             List.of("health"),
@@ -57,21 +58,33 @@ final class ClassCacheTraining {
 
     private ClassCacheTraining() {}
 
-    static void train(final String... args) {
-        if (args[0].equals("serve")) {
-            Stowage.run(nullTerminal(), args);
-            trainMember(Path.of(args[List.of(args).indexOf("--dir") + 1], "training"));
-            load(SERVING, StandaloneServer.class, Engine.class);
-            return;
-        }
-        final List<String> server = connectionOptions(args);
-        for (final List<String> command : COMMANDS) {
-            final List<String> line = new ArrayList<>(command);
-            line.addAll(server);
-            Stowage.run(nullTerminal(), line.toArray(String[]::new));
-        }
-        load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
-    }
+    /** Takes the training server's command line, or that of a client command, which is not run again. */
+public static void main(final String[] args) {
+ProcessOutput.install();
+System.exit(args[0].equals("serve") ? trainServer(args) : trainClient(connectionOptions(args)));
+}
+
+private static int trainServer(final String... args) {
+final int status = Stowage.run(Terminal.ofProcess(), args);
+if (status == ExitCode.OK) {
+Stowage.run(nullTerminal(), args);
+trainMember(Path.of(args[List.of(args).indexOf("--dir") + 1], "training"));
+load(SERVING, StandaloneServer.class, Engine.class);
+}
+return status;
+}
+
+private static int trainClient(final List<String> server) {
+for (final List<String> command : COMMANDS) {
+final List<String> line = new ArrayList<>(command);
+line.addAll(server);
+if (Stowage.run(Terminal.ofProcess(), line.toArray(String[]::new)) != ExitCode.OK && command.equals(COMMANDS.getFirst())) {
+return ExitCode.FAILED; // A cache without the classes of a session would stay slow.
+}
+}
+load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
+return ExitCode.OK;
+}
 
     /** Starts a member on loopback twice, and sends it a command over TLS each time. */
     private static void trainMember(final Path files) {

@@ -44,48 +44,53 @@ import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/** The registry of top-level commands, in the order in which a new user is likely to need them. */
+/** The registry of top-level commands, grouped by task. */
 final class Commands {
     private static final String COMPLETION = "completion";
-    private static final Set<String> VERSION = Set.of("-V", "--version");
+    
 
-    private static final List<Map.Entry<String, Supplier<Object>>> ALL = List.of(
-            Map.entry("up", Up::new),
-            Map.entry("init", Init::new),
-            Map.entry("serve", Serve::new),
-            Map.entry("cluster", ClusterCommand::new),
-            Map.entry("agent", Agent::new),
-            Map.entry("demo", Demo::new),
-            Map.entry("status", Status::new),
-            Map.entry("health", HealthCommand::new),
-            Map.entry("ready", ReadyCommand::new),
-            Map.entry("errors", ErrorsCommand::new),
-            Map.entry("audit", AuditCommand::new),
-            Map.entry("top", Top::new),
-            Map.entry("load", LoadCommand::new),
-            Map.entry("node", NodeCommand::new),
-            Map.entry("chunk", ChunkCommand::new),
-            Map.entry("topology", TopologyCommand::new),
-            Map.entry("pool", PoolCommand::new),
-            Map.entry("em", EmCommand::new),
-            Map.entry("recover", RecoverCommand::new),
-            Map.entry("rebalance", RebalanceCommand::new),
-            Map.entry("client", ClientGroup::new),
-            Map.entry("capability", CapabilityCommand::new),
-            Map.entry("licence", LicenceCommand::new),
-            Map.entry("config", ConfigCommand::new),
-            Map.entry("alloc", Alloc::new),
-            Map.entry("free", Free::new),
-            Map.entry("explain", Explain::new),
-            Map.entry("plan", Plan::new),
-            Map.entry("scenario", ScenarioCommand::new),
-            Map.entry("export", Export::new),
-            Map.entry("import", Import::new),
-            Map.entry("sim", Sim::new),
-            Map.entry("journal", JournalCommand::new),
-            Map.entry("snapshot", Snapshot::new),
-            Map.entry("probe", Probe::new),
-            Map.entry("completion", Stowage.Completion::new));
+    private record Entry(String name, Supplier<Object> factory, String summary) {}
+
+private record Group(String title, List<Entry> entries) {}
+
+private static final List<Group> GROUPS = List.of(new Group("Run Stowage", List.of(new Entry("up", Up::new, "Run a server and an agent on this machine; start here"),
+new Entry("init", Init::new, "Prepare data directories, secrets and certificates"),
+new Entry("serve", Serve::new, "Run a server or a cluster member"),
+new Entry("agent", Agent::new, "Run the agent of a storage node"),
+new Entry("demo", Demo::new, "Run a generated fleet against a temporary server"))),
+new Group("Monitor", List.of(new Entry("status", Status::new, "Show health and free space"),
+new Entry("health", HealthCommand::new, "List problems and how to fix them"),
+new Entry("top", Top::new, "Show a live view, worst first"),
+new Entry("load", LoadCommand::new, "Show IOPS and bandwidth"),
+new Entry("recover", RecoverCommand::new, "Show the progress of rebuilds"),
+new Entry("ready", ReadyCommand::new, "Check that the local server is ready"),
+new Entry("errors", ErrorsCommand::new, "List a server's errors"),
+new Entry("audit", AuditCommand::new, "List who changed what"))),
+new Group("Manage storage", List.of(new Entry("node", NodeCommand::new, "Register, drain, stop and remove nodes"),
+new Entry("chunk", ChunkCommand::new, "Register, drain, replace and remove chunks (disks)"),
+new Entry("topology", TopologyCommand::new, "Show zones, racks and nodes"),
+new Entry("pool", PoolCommand::new, "List, create and remove storage pools"),
+new Entry("rebalance", RebalanceCommand::new, "Preview, pause and schedule rebalancing"),
+new Entry("em", EmCommand::new, "Manage extent managers"),
+new Entry("plan", Plan::new, "Model growth, drains and failures"),
+new Entry("probe", Probe::new, "Show this machine's hardware and disk health"))),
+new Group("Allocate space", List.of(new Entry("alloc", Alloc::new, "Reserve space for new extents"),
+new Entry("free", Free::new, "Release reserved space"),
+new Entry("explain", Explain::new, "Explain a placement or a refusal"))),
+new Group("Administer", List.of(new Entry("cluster", ClusterCommand::new, "Manage members, backups and restores"),
+new Entry("config", ConfigCommand::new, "Show and change settings"),
+new Entry("client", ClientGroup::new, "Issue and revoke client credentials"),
+new Entry("capability", CapabilityCommand::new, "List, hold and release client capabilities"),
+new Entry("licence", LicenceCommand::new, "Show and set the licence's limits"),
+new Entry("snapshot", Snapshot::new, "Save the state, to shorten the next start"),
+new Entry("export", Export::new, "Export the cluster's inventory as JSON lines"),
+new Entry("import", Import::new, "Create a data directory from an export"),
+new Entry("completion", Stowage.Completion::new, "Print a completion script for bash and zsh"))),
+new Group("Debug and test", List.of(new Entry("journal", JournalCommand::new, "Verify, inspect and replay journals"),
+new Entry("scenario", ScenarioCommand::new, "Run a file of commands and expectations"),
+new Entry("sim", Sim::new, "Simulate a cluster under faults"))));
+
+private static final List<Entry> ALL = GROUPS.stream().flatMap(group -> group.entries.stream()).toList();
 
     /** The default subcommand of each command group that has one. */
     private static final Map<String, String> DEFAULT_SUBCOMMANDS =
@@ -113,28 +118,41 @@ final class Commands {
         return words.toArray(String[]::new);
     }
 
-    static void addTo(final CommandLine root) {
-        ALL.forEach(each -> root.addSubcommand(each.getKey(), each.getValue().get()));
+    /** Returns the command list of {@code stowage --help}. */
+static String overview() {
+final StringBuilder text = new StringBuilder();
+for (final Group group : GROUPS) {
+text.append('\n').append(group.title).append(":\n");
+group.entries.forEach(each -> text.append("  %-12s%s\n".formatted(each.name, each.summary)));
+}
+return text + "\n'stowage COMMAND --help' describes a command.\n"
++ "In a source checkout, './stowage bench' runs the benchmarks.\n";
+}
+
+static void addTo(final CommandLine root) {
+        ALL.forEach(each -> root.addSubcommand(each.name, each.factory.get()));
     }
 
     /**
      * Registers only the command named in {@code args}, because loading the options of all commands takes longer than
-     * running most of them. Registers none for a lone {@code --version}, and all for {@code completion} or if no known
-     * command is named.
+     * running most of them. Registers all for {@code completion} or if no known command is named, but not for a lone
+     * {@code --help} or {@code --version}.
      */
     static void addTo(final CommandLine root, final String... args) {
-        if (args.length == 1 && VERSION.contains(args[0])) {
+        if (args.length == 1 && HELP_OPTIONS.contains(args[0])) {
+// The usage line mentions COMMAND only if there is one.
+root.addSubcommand(COMPLETION, new Stowage.Completion());
             return;
         }
         // A root option's value that equals a command name is mistaken for the command here; parsing detects that
         // later.
-        final Optional<Map.Entry<String, Supplier<Object>>> named = Arrays.stream(args)
+        final Optional<Entry> named = Arrays.stream(args)
                 .filter(word -> !word.startsWith("-"))
                 .findFirst()
                 .flatMap(word ->
-                        ALL.stream().filter(each -> each.getKey().equals(word)).findFirst())
-                .filter(each -> !each.getKey().equals(COMPLETION));
+                        ALL.stream().filter(each -> each.name.equals(word)).findFirst())
+                .filter(each -> !each.name.equals(COMPLETION));
         named.ifPresentOrElse(
-                each -> root.addSubcommand(each.getKey(), each.getValue().get()), () -> addTo(root));
+                each -> root.addSubcommand(each.name, each.factory.get()), () -> addTo(root));
     }
 }

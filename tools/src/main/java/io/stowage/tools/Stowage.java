@@ -1,5 +1,6 @@
 package io.stowage.tools;
 
+import picocli.CommandLine.Model.UsageMessageSpec;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.ProcessOutput;
@@ -69,11 +70,7 @@ public final class Stowage implements Runnable, Invocation {
     /** Runs one command and ends the process with its status. */
     public static void main(final String[] args) {
         ProcessOutput.install();
-        final int status = run(Terminal.ofProcess(), args);
-        if (status == ExitCode.OK && Boolean.getBoolean(ClassCacheTraining.PROPERTY)) {
-            ClassCacheTraining.train(args);
-        }
-        System.exit(status);
+        System.exit(run(Terminal.ofProcess(), args));
     }
 
     /** Runs one command and returns its {@link ExitCode exit code}. */
@@ -104,6 +101,8 @@ public final class Stowage implements Runnable, Invocation {
             CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         }
         OptionConverters.addTo(line);
+line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> Commands.overview());
         final Errors errors = new Errors(terminal);
         return line.setOut(terminal.out())
                 .setErr(terminal.err())

@@ -220,6 +220,15 @@ class UsageTest {
     }
 
     @Test
+void shouldListEachCommandOnOneLineUnderItsTask() {
+final String help = Cli.run("--help").text();
+
+assertThat(help).startsWith("Usage: stowage [OPTIONS] COMMAND").contains("\nMonitor:\n  status ", "stowage bench");
+assertThat(Stowage.commandLine(NULL_TERMINAL).getSubcommands().keySet()).allSatisfy(name -> assertThat(help).containsPattern("\n  " + name + " .{10,66}\n"));
+assertThat(Cli.run("pool", "--help").text()).contains("Commands:").doesNotContain("Monitor:");
+}
+
+@Test
     void shouldFindACommandAfterGlobalOptions() {
         assertThat(Cli.run("--verbose", "status", "--help").text()).startsWith("Usage: stowage status");
         assertThat(Cli.run("-D", "client.connect=ipc", "status", "--help").text())

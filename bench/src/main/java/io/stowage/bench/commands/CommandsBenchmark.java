@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 /** Times CLI commands against a server started with {@code stowage up}. The baseline is {@code java -version}. */
 public final class CommandsBenchmark {
     /** The time allowed for the launcher to build its class cache after the first command. */
-    private static final long WARM_UP_SECONDS = 15;
+    private static final long WARM_UP_SECONDS = 30;
 
     private static final String UP = "Allocate from another shell";
 

@@ -148,9 +148,9 @@ class LauncherIT {
             assertRuns(softly, "a full disk", plain, onAFullDisk.toArray(String[]::new));
             assertRuns(softly, "recording without sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), status);
 
-            // The first run records the classes that it loads, without printing anything about it.
-            final Result first = run(scratch, plain, status);
-            assertThat(first.err()).isEmpty();
+            // The classes are recorded by another process, after the first command has ended.
+final Result first = run(scratch, with(plain, "STOWAGE_OPTS", "-Xlog:arguments:stderr"), status);
+assertThat(first.err()).contains("TieredStopAtLevel").doesNotContain("AOTMode");
             assertThat(Cli.parse(first.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
             final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
             while (caches(caches).isEmpty()) {
