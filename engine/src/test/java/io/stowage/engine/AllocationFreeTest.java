@@ -1,5 +1,11 @@
 package io.stowage.engine;
 
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.MessageHeaderDecoder;
+import java.util.Arrays;
 import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,6 +37,33 @@ import org.junit.jupiter.api.Test;
 class AllocationFreeTest {
     private static final int ROUNDS = 20_000;
 
+private final Results results = new Results();
+
+/** Counts the replies to reservations in the last run, without allocating. */
+private static final class Results implements ReplySink {
+private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+private final ReserveForAllocationReplyDecoder allocation = new ReserveForAllocationReplyDecoder();
+private final ReserveForRepositionReplyDecoder reposition = new ReserveForRepositionReplyDecoder();
+private final int[] counts = new int[ResultCode.values().length];
+
+@Override
+public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+final int template = header.wrap(buffer, offset).templateId();
+if (template == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
+counts[allocation.wrapAndApplyHeader(buffer, offset, header).items().next().result().ordinal()]++;
+} else if (template == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
+counts[reposition.wrapAndApplyHeader(buffer, offset, header).items().next().result().ordinal()]++;
+}
+}
+
+@Override
+public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {}
+
+int of(final ResultCode result) {
+return counts[result.ordinal()];
+}
+}
+
     @Test
     void shouldGrantAndRefuseReservationsWithoutGarbage() {
         try (EngineFixture fixture = new EngineFixture()) {
@@ -39,14 +72,21 @@ class AllocationFreeTest {
             }
             fixture.connectEm(1, 1);
             fixture.reserve(1, 1, Provision.THICK, 3, 1);
-            final LoggedEngine.Entry reserve = fixture.log.getLast();
-            final List<Integer> chunks = fixture.grantedChunks();
-            fixture.free(1, 1, Provision.THICK, EngineFixture.EXTENT, chunks.get(0), chunks.get(1), chunks.get(2));
-            fixture.keepAlive(1, 1, -1, 100 * GIB, 0);
-            final LoggedEngine.Entry keepAlive = fixture.log.getLast();
+final LoggedEngine.Entry small = fixture.log.getLast();
+fixture.setConfig(ConfigKey.EXTENT_BYTES, 1 << 20);
+fixture.send(buffer -> {
+final ReserveForAllocationWriter request = new ReserveForAllocationWriter();
+fixture.header(request.wrap(buffer, 1), Role.EXTENT_MANAGER, 1, 1);
+request.item(1).replicas((short) 3).segmentBytes(200 * GIB);
+return request.encodedLength();
+});
+final LoggedEngine.Entry tooLarge = fixture.log.getLast();
+fixture.keepAlive(1, 1, -1, 100 * GIB, 0);
+final LoggedEngine.Entry keepAlive = fixture.log.getLast();
 
-            // Reservations pile up until the chunks are full, so that both the grant and the refusal are covered.
-            assertNoGarbage(fixture.engine, keepAlive, reserve, reserve, reserve);
+assertNoGarbage(fixture.engine, keepAlive, small, small, tooLarge);
+assertThat(results.of(ResultCode.OK)).isEqualTo(ROUNDS / 2);
+assertThat(results.of(ResultCode.NO_SPACE)).isEqualTo(ROUNDS / 4);
         }
     }
 
@@ -94,6 +134,8 @@ class AllocationFreeTest {
 
             // The second rebuild finds no free slot, which covers the waiting path.
             assertNoGarbage(fixture.engine, rebuild, rebuild, end, heartbeat);
+assertThat(results.of(ResultCode.OK)).isEqualTo(ROUNDS / 4);
+assertThat(results.of(ResultCode.NO_SLOT)).isEqualTo(ROUNDS / 4);
         }
     }
 
@@ -161,7 +203,7 @@ class AllocationFreeTest {
         }
     }
 
-    private static void assertNoGarbage(final Engine engine, final LoggedEngine.Entry... entries) {
+    private void assertNoGarbage(final Engine engine, final LoggedEngine.Entry... entries) {
         assertNoGarbage(() -> run(engine, entries), 4_095);
     }
 
@@ -179,16 +221,17 @@ class AllocationFreeTest {
         assertThat(minBytes).as("bytes of all rounds").isLessThanOrEqualTo(maxBytes);
     }
 
-    private static void run(final Engine engine, final LoggedEngine.Entry... entries) {
+    private void run(final Engine engine, final LoggedEngine.Entry... entries) {
+Arrays.fill(results.counts, 0);
         for (int i = 0; i < ROUNDS; i++) {
             apply(engine, entries[i % entries.length]);
         }
     }
 
-    private static void apply(final Engine engine, final LoggedEngine.Entry entry) {
+    private void apply(final Engine engine, final LoggedEngine.Entry entry) {
         final int length = entry.frame().capacity();
         engine.speculate();
         engine.onEntry(
-                LogPosition.after(engine.position(), length), 1_000_000, 7, entry.frame(), 0, length, ReplySink.NONE);
+                LogPosition.after(engine.position(), length), 1_000_000, 7, entry.frame(), 0, length, results);
     }
 }

@@ -45,7 +45,7 @@ class IpAddressesTest {
             " ",
             "-"
         };
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
         final Random random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             final String text = random.ints(random.nextInt(6), 0, pieces.length)

@@ -126,7 +126,7 @@ class ComposeIT {
     }
 
     private static Process startLoad(final PodmanHost host) throws IOException {
-        final long seed = new Random().nextLong();
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed);
         return host.shell("podman run -i --name load --network stowage --user 0 -v ./files/clients:/clients:ro"
                         + " -v \"$CLASSES:/classes:ro\" --entrypoint java " + IMAGE

@@ -22,7 +22,7 @@ public class ClockStepIT {
 
     @Test
     void shouldKeepServingWhenItsClockIsStepped() {
-        final long seed = System.nanoTime();
+        final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed);
         final ServerClockSteps steps =
                 new ServerClockSteps(scratch.resolve("server"), clock(scratch), seed, System.out::println);

@@ -18,7 +18,7 @@ class CrushTest {
 
     @BeforeEach
     void requireTool() {
-        assumeTrue(Crush.find() != null, "crushtool is on the path");
+        assumeTrue(Crush.find() != null, "crushtool is not on the PATH");
     }
 
     @Test

@@ -1,0 +1,81 @@
+name: Weekly
+
+on:
+  schedule:
+    - cron: '17 2 * * 6'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      commands: ${{ steps.list.outputs.commands }}
+    steps:
+      - uses: actions/checkout@v5
+      - name: List the long groups, the fuzzers and the coverage run
+        id: list
+        shell: bash
+        run: |
+          {
+            .ci/long --list | sed 's/:.*//; s|^|.ci/long |'
+            git ls-files '*/Fuzzed*.java' | sed -E 's|.*/Fuzzed(.*)\.java|.ci/faults fuzz \1 1800|'
+            echo .ci/coverage
+          } | jq -Rrn '"commands=" + ([inputs] | tojson)' >>"$GITHUB_OUTPUT"
+
+  run:
+    needs: list
+    name: ${{ matrix.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.list.outputs.commands) }}
+    runs-on: ubuntu-24.04
+    # The package tests need Debian 12. The fault tests need privileges for their loop devices and network namespaces.
+    container:
+      image: debian:12
+      options: --privileged --init --shm-size 8g
+    timeout-minutes: 300
+    env:
+      FAULT_SUITE_REQUIRED: 'yes'
+    steps:
+      - name: Install the build tools
+        run: |
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates cmake curl etcd-server fontconfig g++ git libssl-dev make \
+            openssl procps python3 python3-pip unzip
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the upgrade tests build earlier releases
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: |
+            21
+            25
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Install the programs that the tests need
+        run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          echo "JAVA21_HOME=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
+          .ci/run --install-only
+      - run: ${{ matrix.command }}
+      - name: Fail on unexpected skips
+        if: hashFiles('*/target/*-reports/TEST-*.xml', '*/*/target/*-reports/TEST-*.xml') != ''
+        run: .ci/skips.py
+      - uses: actions/upload-artifact@v4
+        if: matrix.command == '.ci/coverage'
+        with:
+          name: coverage
+          path: target/coverage
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: reports-${{ strategy.job-index }}
+          path: |
+            **/target/*-reports
+            server/target/fuzz
+            system-tests/target/runs
