@@ -77,7 +77,7 @@ fixture.setConfig(ConfigKey.EXTENT_BYTES, 1 << 20);
 fixture.send(buffer -> {
 final ReserveForAllocationWriter request = new ReserveForAllocationWriter();
 fixture.header(request.wrap(buffer, 1), Role.EXTENT_MANAGER, 1, 1);
-request.item(1).replicas((short) 3).segmentBytes(200 * GIB);
+request.item(0).extents(1).replicas((short) 3).segmentBytes(200 * GIB);
 return request.encodedLength();
 });
 final LoggedEngine.Entry tooLarge = fixture.log.getLast();

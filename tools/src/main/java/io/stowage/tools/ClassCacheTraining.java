@@ -1,5 +1,8 @@
 package io.stowage.tools;
 
+import io.stowage.tools.connect.ConnectOptions;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.common.config.Settings;
@@ -53,8 +56,7 @@ final class ClassCacheTraining {
     /** Prefixes of the classes that a server needs once clients connect, or as a cluster member. */
     private static final List<String> SERVING = List.of("io/stowage/server/", "io/stowage/engine/");
 
-    private static final Set<String> CONNECTION_OPTIONS =
-            Set.of("-c", "--connect", "--secrets", "--cluster", "--timeout", "-d", "--dir", "--config", "-D");
+    
 
     private ClassCacheTraining() {}
 
@@ -141,17 +143,21 @@ return ExitCode.OK;
     }
 
     /** Returns the options in {@code args} that select the server. */
-    private static List<String> connectionOptions(final String... args) {
-        final List<String> found = new ArrayList<>();
-        for (int i = 0; i < args.length; i++) {
-            final int equals = args[i].indexOf('=');
-            if (CONNECTION_OPTIONS.contains(args[i]) && i + 1 < args.length) {
-                found.addAll(List.of(args[i], args[++i]));
-            } else if (equals > 0 && CONNECTION_OPTIONS.contains(args[i].substring(0, equals))) {
-                found.add(args[i]);
-            }
-        }
-        return found;
+    static List<String> connectionOptions(final String... args) {
+        final Map<String, OptionSpec> options = CommandSpec.forAnnotatedObject(new ConnectOptions()).optionsMap();
+final List<String> found = new ArrayList<>();
+for (int i = 0; i < args.length; i++) {
+// The value may be attached, as in --dir=DIR and -dDIR.
+final String name = args[i].replaceFirst("(?s)^(--[^=]+|-.).*", "$1");
+final OptionSpec option = options.get(name);
+if (option != null || name.equals("-D")) {
+found.add(args[i]);
+if (name.equals(args[i]) && (option == null || option.arity().max() > 0) && i + 1 < args.length) {
+found.add(args[++i]);
+}
+}
+}
+return found;
     }
 
     private static Terminal nullTerminal() {

@@ -229,6 +229,13 @@ assertThat(Cli.run("pool", "--help").text()).contains("Commands:").doesNotContai
 }
 
 @Test
+void shouldTrainTheClassCacheWithOnlyTheConnectionOptions() {
+final String command = "-D a=b alloc -n 3 -chost:1 --tls --thick --tls-ca ca.pem --dir=x --pool p -Dc=d";
+
+assertThat(String.join(" ", ClassCacheTraining.connectionOptions(command.split(" ", -1)))).isEqualTo("-D a=b -chost:1 --tls --tls-ca ca.pem --dir=x -Dc=d");
+}
+
+@Test
     void shouldFindACommandAfterGlobalOptions() {
         assertThat(Cli.run("--verbose", "status", "--help").text()).startsWith("Usage: stowage status");
         assertThat(Cli.run("-D", "client.connect=ipc", "status", "--help").text())
