@@ -104,16 +104,17 @@
 
     <!-- What Agrona, Aeron and Chronicle Queue need of a JDK 25; the launcher passes the same list. -->
     <stowage.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</stowage.jvm.flags>
-    <!-- The machines of the tests. The optimising compiler costs a short run more than it saves. -->
+    <!-- Options of the test JVMs. The optimising compiler costs a short run more than it saves. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <tests.flags>-Xmx1g -XX:+UseSerialGC ${tests.compiler}</tests.flags>
     <!-- A module whose tests mostly start and wait runs several side by side. -->
     <tests.forks>1</tests.forks>
     <!-- JaCoCo puts its agent here. -->
     <argLine/>
-    <!-- The launcher builds no packages. -->
-    <assembly.skipAssembly>false</assembly.skipAssembly>
-    <!-- Only the SDK has pages for strangers. -->
+    <!-- Only the profiles packages, release, slow and long build the packages. -->
+    <assembly.skipAssembly>true</assembly.skipAssembly>
+    <license.skipAddThirdParty>${assembly.skipAssembly}</license.skipAddThirdParty>
+    <!-- Only the SDK publishes Javadoc. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
@@ -727,8 +728,18 @@
       </build>
     </profile>
     <profile>
+      <!-- The tarball, the Debian package and the container image. -->
+      <id>packages</id>
+      <properties>
+        <assembly.skipAssembly>false</assembly.skipAssembly>
+      </properties>
+    </profile>
+    <profile>
       <!-- Adds source jars, Javadoc jars and bills of materials. .ci/release activates it. -->
       <id>release</id>
+      <properties>
+        <assembly.skipAssembly>false</assembly.skipAssembly>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -802,15 +813,17 @@
       <id>slow</id>
       <properties>
         <stowage.excluded.tests>long</stowage.excluded.tests>
+        <assembly.skipAssembly>false</assembly.skipAssembly>
       </properties>
     </profile>
     <profile>
-      <!-- The tests that take long, and at their full size those that run a few rounds otherwise; and these alone. -->
+      <!-- Only the long tests, and the sized tests at full size. -->
       <id>long</id>
       <properties>
         <stowage.excluded.tests />
         <tests.long>true</tests.long>
         <tests.compiler />
+        <assembly.skipAssembly>false</assembly.skipAssembly>
       </properties>
       <build>
         <plugins>

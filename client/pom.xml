@@ -63,7 +63,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Comments name what exists, and strangers find one on all that they may use. -->
+        <!-- Javadoc references must resolve, and the whole API must be documented. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>

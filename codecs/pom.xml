@@ -19,7 +19,7 @@
 
   <dependencies>
     <dependency>
-      <!-- For the time of a media driver alone; whoever uses that has it. -->
+      <!-- For the time of a media driver alone; its users have this dependency already. -->
       <groupId>io.aeron</groupId>
       <artifactId>aeron-client</artifactId>
       <optional>true</optional>

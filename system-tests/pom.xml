@@ -18,7 +18,7 @@
     <!-- Many drivers start here, and each writes all its counters: no more of them than its sessions need. -->
     <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
     <tests.forks>4</tests.forks>
-    <!-- Failsafe does not know skipTests: who skips the tests means those with real processes too. -->
+    <!-- Failsafe ignores skipTests, which should skip the integration tests too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
   </properties>

@@ -140,7 +140,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- Beside its libraries: the launcher's class path is one folder. -->
+          <!-- Beside its libraries: the launcher's class path is one directory. -->
           <outputDirectory>${project.build.directory}/lib</outputDirectory>
         </configuration>
         <executions>

@@ -695,7 +695,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The class path of the program is one folder. -->
+            <!-- The class path of the program is one directory. -->
             <id>libraries</id>
             <phase>package</phase>
             <goals>

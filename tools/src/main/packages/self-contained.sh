@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Adds a Java runtime to the packages that './mvnw package' built, and writes the results to tools/target/self-contained.
+# Adds a Java runtime to the packages that './mvnw -Ppackages package' built, and writes the results to tools/target/self-contained.
 #
 #   self-contained.sh [tar] [deb] [rpm]      default: all three
 #
@@ -79,7 +79,7 @@ done
 version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$checkout/pom.xml")
 package_version=${version/-SNAPSHOT/\~snapshot}
 portable_deb=$target/stowage_${package_version}_all.deb
-[ -f "$portable_deb" ] || fail "$portable_deb is missing; run ./mvnw package first"
+[ -f "$portable_deb" ] || fail "$portable_deb is missing; run ./mvnw -Ppackages package first"
 SOURCE_DATE_EPOCH=$(date +%s -d "$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' "$checkout/pom.xml")")
 export SOURCE_DATE_EPOCH
 # shellcheck source=/dev/null

@@ -1,5 +1,6 @@
 package io.stowage.bench;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ class JournalSmokeTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportEngineMemory() {
         final JsonNode report = run("memory");
 

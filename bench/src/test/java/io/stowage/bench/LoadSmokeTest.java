@@ -13,6 +13,7 @@ import tools.jackson.databind.JsonNode;
 /** Checks that the load benchmark produces results for the server and the echo. Timings are not checked. */
 class LoadSmokeTest {
     @Test
+    @Tag("slow")
     void shouldReportRatiosAndFiguresOfServerAndEcho(@TempDir final Path directory) {
         final Path journals = directory.resolve("journals");
         final Path latencies = directory.resolve("latencies");

@@ -67,6 +67,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stops.
  */
 @Timeout(300)
+@Tag("slow")
 class ClusterLeaderChangeTest {
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
@@ -204,7 +205,6 @@ class ClusterLeaderChangeTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldNotResendACommandThatHasTimedOut() {
         final AtomicLong skippedNs = new AtomicLong();
         final OperatorListener listener = new OperatorListener() {
@@ -251,7 +251,6 @@ class ClusterLeaderChangeTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldConnectByTheLastKnownAddressWhileDnsFails() {
         // ScriptedNames fails every look-up of this name.
         AddressCache.shared().seed("remembered.test", InetAddress.getLoopbackAddress());

@@ -1,5 +1,6 @@
 package io.stowage.client;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Tag("slow")
 class ClusterTransportTest {
     private static final byte[] SECRET = "not told to anybody".getBytes(StandardCharsets.UTF_8);
     private static final FrameHandler IGNORE = (buffer, offset, length) -> true;

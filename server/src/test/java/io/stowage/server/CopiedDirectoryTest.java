@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * assigned after the copy was made.
  */
 @Timeout(300)
+@Tag("slow")
 class CopiedDirectoryTest {
     private static final int MIN_RAISED_ID = 1_000_000;
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
@@ -69,7 +70,6 @@ class CopiedDirectoryTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldRaiseIdsOfEachCopyRegardlessOfClock() throws IOException {
         final long timeMs = System.currentTimeMillis();
         final Path original = scratch.resolve("original");

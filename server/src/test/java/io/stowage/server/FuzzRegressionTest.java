@@ -1,5 +1,6 @@
 package io.stowage.server;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.Role;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * seeded mutations of it. {@code .ci/faults fuzz} runs the fuzzer itself.
  */
 @Timeout(300)
+@Tag("slow")
 class FuzzRegressionTest {
     private static final int MUTATIONS = Integer.getInteger("tests.faults.fuzz-changes", 2_000);
     private static final int FILE_MUTATIONS = MUTATIONS / 10;

@@ -71,6 +71,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the TLS listener of a standalone server, with the SDK and with misbehaving clients. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class TlsListenerTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);
     private static final int MAX_COMMAND_BYTES = 64 << 10;

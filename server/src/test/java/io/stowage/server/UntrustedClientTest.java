@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and authorisation.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class UntrustedClientTest {
     private static final byte[] NO_SECRET = {};
     private static final int SMALL_TERM = 64 << 10;
@@ -70,7 +71,6 @@ class UntrustedClientTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldEvictStalledHandshakes() {
         // given: handshakes do not time out during the test
         final StandaloneServer.Context ctx = TestServers.context(directory);
@@ -148,7 +148,6 @@ class UntrustedClientTest {
      * because it can name any address.
      */
     @Test
-    @Tag("slow")
     void shouldLimitPacketsToUnverifiedResponseAddress() throws IOException {
         final Optional<InetAddress> address = nonLoopbackAddress();
         assumeTrue(address.isPresent(), "this machine has no address but loopback, which the server trusts");

@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests the audit trail and the pages of the TLS listener, on servers that {@code init --tls} has set up. */
 @Timeout(300)
+@Tag("slow")
 class AuditTest {
     private final int firstPort = FreePorts.inARow(30) + 1;
     private final Logger logger = (Logger) LoggerFactory.getLogger(AuditLog.LOGGER_NAME);
@@ -145,7 +146,6 @@ class AuditTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepTheTrailThroughFailoverReplayAndReplacement() throws IOException {
         init(
                 "--members",

@@ -1,5 +1,6 @@
 package io.stowage.tools;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * without permission to mount one.
  */
 @Timeout(300)
+@Tag("slow")
 class FullDiskHealthTest {
     /** A member's archive needs this much free space. Only what is written, mainly the filler file, consumes memory. */
     private static final long DISK_BYTES = 256 << 20;

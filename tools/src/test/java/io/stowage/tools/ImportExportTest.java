@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code stowage import} and {@code stowage export}, which convert between JSON lines and a data directory's
  * state.
  */
+@Tag("slow")
 class ImportExportTest {
     private static final List<String> STATE = List.of("""
             {"command":"setConfig","key":"THIN_BLOCK_BYTES","value":65536}""", """
@@ -46,7 +47,6 @@ class ImportExportTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldLeaveTheDirectoryEmptyIfALineIsInvalid() throws IOException {
         final Path file = scratch.resolve("state.jsonl");
         final Path home = scratch.resolve("home");

@@ -1,5 +1,6 @@
 package io.stowage.tools;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.server.UpgradePolicy;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * cases of {@code chunk register --id}.
  */
 @Timeout(300)
+@Tag("slow")
 class LostStateTest {
     private static final Path PAGE = Path.of("..", "docs", "operating", "backup.md");
     private static final String CHUNK = """

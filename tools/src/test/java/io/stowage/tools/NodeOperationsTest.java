@@ -1,5 +1,6 @@
 package io.stowage.tools;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.server.UpgradePolicy;
@@ -20,6 +21,7 @@ import tools.jackson.databind.JsonNode;
  * sending an extent manager's space reports. Chunks 1 to 3 are on nodes n1 to n3.
  */
 @Timeout(300)
+@Tag("slow")
 class NodeOperationsTest {
     private static final long GIB = 1L << 30;
 

@@ -1,5 +1,6 @@
 package io.stowage.tools;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests the commands for recovery status, reposition slots, capabilities and probe peers. */
 @Timeout(300)
+@Tag("slow")
 class RecoveryCommandsTest {
     @TempDir
     private Path directory;

@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests {@code stowage sim} with one seed, a range of seeds and a swarm, with and without an invariant violation. */
 @Timeout(120)
+@Tag("slow")
 class SimCommandTest {
     @Test
     void shouldPrintOneSeedAsJson() {
@@ -100,7 +101,6 @@ class SimCommandTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldFailIfAnInvariantIsViolated() {
         // given
         final SimulationOptions broken =
@@ -155,7 +155,6 @@ class SimCommandTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldSummariseARangeOfSeeds() {
         // given
         long grants = 0;

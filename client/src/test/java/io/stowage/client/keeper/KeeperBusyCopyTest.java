@@ -66,6 +66,7 @@ class KeeperBusyCopyTest {
     @Tag("sized")
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("slow")
     void shouldLoseNoAcknowledgedWriteUnderFaults(final long seed) {
         try (Run run = new Run(seed)) {
             run.disks.failureRate = 0.0002;

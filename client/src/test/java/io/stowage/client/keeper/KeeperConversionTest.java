@@ -99,6 +99,7 @@ class KeeperConversionTest {
     @ParameterizedTest
     @MethodSource("faults")
     @Tag("sized")
+    @Tag("slow")
     void shouldLoseAndLeakNothingAfterAFaultAtAnyStep(final Kind kind, final Fault fault) throws IOException {
         try (PolicyCluster cluster = cluster()) {
             final Store store = cluster.store;

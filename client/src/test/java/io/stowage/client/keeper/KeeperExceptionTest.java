@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import org.junit.jupiter.api.Tag;
 import static io.stowage.client.keeper.PolicyCluster.CODED;
 import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -157,6 +158,7 @@ class KeeperExceptionTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void shouldRefreshAndConvertWhicheverCallThrows(final Effect saveEffect) throws IOException {
         effect = saveEffect;
         disks.maxDelayMs = 1;
@@ -186,6 +188,7 @@ class KeeperExceptionTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void shouldDrainAndDeleteWhileCallsThrowAtRandom(final Effect saveEffect) throws IOException {
         final List<Extent> extents = store.fill(30, FAST);
         store.delete(extents.getFirst().id());

@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import org.junit.jupiter.api.Tag;
 import static io.stowage.client.keeper.PolicyCluster.ATTACHMENT_MS;
 import static io.stowage.client.keeper.PolicyCluster.CODED;
 import static io.stowage.client.keeper.PolicyCluster.FAST;
@@ -208,6 +209,7 @@ class KeeperLocalityTest {
 
     @ParameterizedTest
     @CsvSource({"1, 9, 0", "1, 9, 150", "3, 4, 0", "3, 4, 200", "6, 4, 300"})
+    @Tag("slow")
     void shouldFollowOneLargeVolume(final int rackCount, final int nodes, final int otherExtents) {
         addRacks(rackCount, nodes, 1);
         final List<Long> volume = cluster.fill(150, REPLICAS.attachedTo(2));
@@ -272,6 +274,7 @@ class KeeperLocalityTest {
 
     @ParameterizedTest
     @ValueSource(ints = {30, 65})
+    @Tag("slow")
     void shouldFollowManyVolumes(final int percent) {
         addRacks(6, 4, 1);
         final List<Long> ids = fillFromAllNodes(percent);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * it returns.
  */
 @Tag("sized")
+@Tag("slow")
 class KeeperPollTest {
     private static final int CHUNKS = 6;
     private static final long SEGMENT_BYTES = 4_096;

@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import org.junit.jupiter.api.Tag;
 import static io.stowage.sim.store.Store.MIB;
 import static io.stowage.sim.store.Store.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -299,6 +300,7 @@ class KeeperStockTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 600, 100_000})
+    @Tag("slow")
     void shouldCoverARequestedOutage(final int fastMib) {
         store.fastBytes = fastMib * MIB;
         start();
@@ -354,6 +356,7 @@ class KeeperStockTest {
      */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void shouldStopRejectingPlacementsInRandomClusters(final int seed) {
         final Random random = new Random(seed * 7_919L);
         try (Store site = new Store(0, random)) {

@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import org.junit.jupiter.api.Tag;
 import static io.stowage.client.keeper.PolicyCluster.CODED;
 import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static io.stowage.client.keeper.PolicyCluster.TIERED;
@@ -62,6 +63,7 @@ class KeeperUrgencyTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSinkIntoFewerRacksOnlyWhileTheTierIsFull() {
         addRacks(200, 0);
         addRacks(0, 50);

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * alone keep them equal.
  */
 @Tag("sized")
+@Tag("slow")
 class ExtentProtocolPropertyTest {
     private static final long MILLI_NS = TimeUnit.MILLISECONDS.toNanos(1);
 

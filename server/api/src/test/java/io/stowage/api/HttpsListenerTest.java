@@ -1,5 +1,6 @@
 package io.stowage.api;
 
+import org.junit.jupiter.api.Tag;
 import static io.stowage.api.HttpsTestServer.await;
 import static io.stowage.api.RawHttpsClient.head;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -58,6 +59,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Tests JSON over HTTPS against one shared server with three chunks. Each test uses its own extent manager IDs. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class HttpsListenerTest {
     private static final String STATUS = "{\"command\":\"status\"}";
     private static final String CONTINUE = "Expect: 100-continue";

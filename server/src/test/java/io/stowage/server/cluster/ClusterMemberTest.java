@@ -1,5 +1,6 @@
 package io.stowage.server.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and a raw Aeron Cluster client.
  */
 @Timeout(600)
+@Tag("slow")
 class ClusterMemberTest {
     private static final int NODES = 20;
     /** The first node's name as encoded in a frame, with the start of its zero padding. */

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.SessionContext;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Tag("slow")
 class ClusterNetworkOutageTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that neither one role's clients nor stalled connects can use up a cluster's sessions. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ClusterSessionQuotasTest {
     private static final int MAX_SESSIONS = 16;
 
@@ -66,7 +67,6 @@ class ClusterSessionQuotasTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldEvictLeakedSessionsAndAnswerEveryPipelinedQuery() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.generate(new SecureRandom()))) {
             final ClusterMemberContext ctx = cluster.context(0);

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the metrics that a member's admin listener serves. */
 @Timeout(300)
+@Tag("slow")
 class MemberMetricsTest {
     @TempDir
     private Path directory;

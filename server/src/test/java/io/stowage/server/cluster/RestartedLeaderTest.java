@@ -1,5 +1,6 @@
 package io.stowage.server.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.server.DatagramChunks;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * start closes all sessions, and in a one-member cluster it always wins.
  */
 @Timeout(300)
+@Tag("slow")
 class RestartedLeaderTest {
     @Test
     void shouldLetChunksReconnectWithoutWaitingForTheirTimeout(@TempDir final Path directory) {

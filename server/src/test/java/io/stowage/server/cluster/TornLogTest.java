@@ -1,5 +1,6 @@
 package io.stowage.server.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.RegisterNodeReplyDecoder;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * torn. A copy of the running member's directory simulates the crash.
  */
 @Timeout(600)
+@Tag("slow")
 class TornLogTest {
     private static final int PAGE = 4096;
     private static final int FRAME_ALIGNMENT = 32;

@@ -1,5 +1,6 @@
 package io.stowage.server.tls;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.AsyncConnect;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the chunks of one node against two real listeners, whose leadership the test decides. The clients' time is simulated. */
+@Tag("slow")
 class TlsFailoverTest {
     private static final int CHUNKS = 4;
 

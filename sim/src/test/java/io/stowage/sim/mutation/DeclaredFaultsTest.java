@@ -96,6 +96,7 @@ class DeclaredFaultsTest {
     @ParameterizedTest
     @MethodSource("safetyFaults")
     @Tag("sized")
+    @Tag("slow")
     void shouldDetectEveryFaultOfTheKeeperModes(final String name) {
         // given
         final Fault fault = MutationCheck.fault(name);

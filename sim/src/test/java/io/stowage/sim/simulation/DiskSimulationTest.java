@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DiskSimulationTest {
     @Test
     @Tag("sized")
+    @Tag("slow")
     void shouldKeepTheInvariantUnderEveryKindOfFault() {
         // when
         final List<SimulationResult> results =

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and reorders frames. No extent manager may run more commands than the engine counts for it, and their total must stay
  * within the limit.
  */
+@Tag("slow")
 class QuotaTest {
     private static final long HIGH = 0x5707;
     private static final long LOW = 0x27;

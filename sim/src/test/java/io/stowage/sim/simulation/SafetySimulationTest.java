@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SafetySimulationTest {
     @Test
+    @Tag("slow")
     void shouldKeepTheInvariantsAndCoverTheCommonEvents() {
         final List<String> wanted = List.of(
                 "survival known",
@@ -91,6 +92,7 @@ class SafetySimulationTest {
         "1261, 240, 18, 3, the locality check counted unmeasured thin segments in full",
         "2490, 800, 18, 3, the spread check ignored prefetched placements in the limit for pinned data",
     })
+    @Tag("slow")
     void shouldKeepTheLawsInHistoriesThatOnceFailed(
             final long seed, final int steps, final int chunks, final int ems, final String bug) {
         assertThat(SafetySimulation.run(SimulationOptions.of(seed, steps).withFleet(chunks, ems))

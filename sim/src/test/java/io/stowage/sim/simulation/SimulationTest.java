@@ -24,6 +24,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @MethodSource("fixedSeeds")
+    @Tag("slow")
     void shouldKeepAllInvariants(final long seed) {
         // when
         final SimulationResult result = Simulation.run(SimulationOptions.of(seed, STEPS));
@@ -165,6 +166,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("slow")
     void shouldFindEveryMistake(final Mistake mistake) {
         // when
         final long found = LongStream.rangeClosed(1, 10)

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * number of seeds.
  */
 @Tag("sized")
+@Tag("slow")
 class MovesEndPropertyTest {
     private static final int FIRST_SEED = Integer.getInteger("tests.seed", 1);
     private static final int CLUSTERS =

@@ -18,6 +18,7 @@ class TableSimulationTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Tag("sized")
+    @Tag("slow")
     void shouldKeepEveryWriteThroughEveryMistake(final boolean hasIdentity) {
         final Map<String, Long> counts = new TreeMap<>();
         for (int seed = 1; seed <= SEEDS; seed++) {

@@ -1,5 +1,6 @@
 package io.stowage.system.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a member in its own network namespace, with the longest headers: IPv6 and encryption. */
+@Tag("slow")
 class SmallMtuIT {
     private static final String SCRIPT = """
             ip link set lo up mtu 1280

@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * hangs for too long must exit and name the cause.
  */
 @Timeout(600)
+@Tag("slow")
 class UnfitLeaderIT {
     private static final long BEYOND_LIVENESS_MICROS = TimeUnit.SECONDS.toMicros(13);
 

@@ -1,5 +1,6 @@
 package io.stowage.system.commands;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.system.fixture.ServerProcess;
@@ -22,6 +23,7 @@ class UpIT {
     private Path scratch;
 
     @Test
+    @Tag("slow")
     void shouldRegisterLocalDisksAndKeepTheirChunksAcrossARestart() {
         final String directory = scratch.resolve("data").toString();
         final JsonNode before;

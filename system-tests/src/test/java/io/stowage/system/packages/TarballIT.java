@@ -1,5 +1,6 @@
 package io.stowage.system.packages;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.tools.cli.Version;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the tarball contains the documentation and schemas. */
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no package was built")
+@Tag("slow")
 class TarballIT {
     private static final Pattern LINK_TO_A_FILE = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
 

@@ -1,5 +1,6 @@
 package io.stowage.system.sdk;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.SessionContext;
@@ -45,6 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
  * members with secrets and TLS.
  */
 @Timeout(600)
+@Tag("slow")
 class PrefetchIT {
     private static final long MIB = 1 << 20;
     private static final ExtentKind KIND =

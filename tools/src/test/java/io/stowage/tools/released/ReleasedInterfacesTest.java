@@ -1,5 +1,6 @@
 package io.stowage.tools.released;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,6 +53,7 @@ class ReleasedInterfacesTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("checks")
+    @Tag("slow")
     void shouldStayCompatibleWithEachRelease(final Release release, final String name) throws IOException {
         final Corrections corrections = Corrections.read(release.directory());
 

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.service;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @ParameterizedClass
 @ValueSource(ints = {FeatureLevel.V0_1, FeatureLevel.V0_4, FeatureLevel.NEWEST})
+@Tag("slow")
 class MemberSnapshotTest {
     private static final int NODES = 100;
 
