@@ -39,7 +39,7 @@
     <module>server</module>
     <module>server/common</module>
     <module>server/api</module>
-    <module>tools/planner</module>
+    <module>server/planner</module>
     <module>server/console</module>
     <module>tools/agent</module>
     <module>sim</module>

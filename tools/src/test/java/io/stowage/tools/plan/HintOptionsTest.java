@@ -24,7 +24,7 @@ import picocli.CommandLine;
 
 /** Tests the options of {@code plan} that supply information that is missing or ambiguous in an inventory. */
 class HintOptionsTest {
-    private static final Path EXAMPLES = Path.of("planner/src/test/resources/inventories");
+    private static final Path EXAMPLES = Path.of("../server/planner/src/test/resources/inventories");
     private static final long TB = 1_000_000_000_000L;
 
     @TempDir

@@ -300,7 +300,7 @@ class WhatIfPlanTest {
      */
     private void undersizedCeph() throws IOException {
         Files.copy(
-                Path.of("planner/src/test/resources/inventories/ceph-osd-df-tree.json"),
+                Path.of("../server/planner/src/test/resources/inventories/ceph-osd-df-tree.json"),
                 scratch.resolve("disks"),
                 StandardCopyOption.REPLACE_EXISTING);
     }
