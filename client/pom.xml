@@ -75,16 +75,6 @@
               </compilerArgs>
             </configuration>
           </execution>
-          <execution>
-            <!-- The keeper's tests use the simulated store. Its module depends on this one, so they compile its sources. -->
-            <id>default-testCompile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.build.testSourceDirectory}</root>
-                <root>${project.basedir}/../sim/src/main/java/io/stowage/sim/store</root>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -7,8 +7,8 @@ import org.agrona.concurrent.NanoClock;
 /** Lets a blocking call of the SDK wait in virtual time. */
 public record VirtualSession(Runnable tick) implements IdleStrategy {
     /** Returns the simulated extent manager's settings, with which each wait runs {@code tick}. */
-    public static SessionContext of(final NanoClock clock, final Runnable tick) {
-        return new SessionContext().senderId(Store.EM).nanoClock(clock).idleStrategy(new VirtualSession(tick));
+    public static SessionContext of(final int em, final NanoClock clock, final Runnable tick) {
+        return new SessionContext().senderId(em).nanoClock(clock).idleStrategy(new VirtualSession(tick));
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 import io.stowage.sim.store.MemoryTable;
-import io.stowage.sim.store.Store;
 import io.stowage.sim.tables.Disk.Content;
 import io.stowage.sim.tables.Disk.Name;
 import java.io.IOException;
@@ -21,14 +20,15 @@ import java.util.Objects;
 
 /** A block store's allocations, reads, writes and deletions, following the manual's rules. */
 final class Application {
+private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final int EXTENTS = 10;
     private static final ExtentKind FAST =
-            ExtentKind.replicas(SpaceClass.of(Tier.PERFORMANCE, Provision.THICK, Priority.NORMAL), Store.MIB, 2);
+            ExtentKind.replicas(SpaceClass.of(Tier.PERFORMANCE, Provision.THICK, Priority.NORMAL), Cluster.MIB, 2);
     private static final List<ExtentKind> KINDS = List.of(
-            ExtentKind.replicas(Store.THICK, Store.MIB, 2),
-            ExtentKind.replicas(Store.THICK, Store.MIB, 3),
-            ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 1),
-            ExtentKind.erasureCode(Store.THICK, Store.MIB, 2, 2));
+            ExtentKind.replicas(THICK, Cluster.MIB, 2),
+            ExtentKind.replicas(THICK, Cluster.MIB, 3),
+            ExtentKind.erasureCode(THICK, Cluster.MIB, 2, 1),
+            ExtentKind.erasureCode(THICK, Cluster.MIB, 2, 2));
 
     long allocations;
     final boolean hasUniqueGenerations;

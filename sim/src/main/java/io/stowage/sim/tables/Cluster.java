@@ -21,7 +21,6 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.FeatureLevel;
-import io.stowage.sim.store.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +34,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The real engine with its disks and the extent manager's processes, in virtual time. */
 final class Cluster implements LocalEngine.Observer, AutoCloseable {
-    static final int LEASE_MS = 15_000;
+    static final long MIB = 1 << 20;
+static final int EM = 7;
+static final int LEASE_MS = 15_000;
 
     private static final Limits LIMITS = new Limits(64, 128, 2, 64, 2, 512, 512, 512);
     private static final Sender OPERATOR = new Sender(Role.OPERATOR, 0, 1, 1);
-    private static final long TIER_BYTES = 60 * Store.MIB;
+    private static final long TIER_BYTES = 60 * MIB;
 
     private record Backup(UnsafeBuffer state, long recordedVersion) {}
 
@@ -68,7 +69,7 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
         server = new LocalEngine(new Engine(LIMITS, FeatureLevel.NEWEST), 1_000_000)
                 .observe(this)
                 .start(1, 2, history.random.nextLong());
-        server.require(server.configure(OPERATOR, ConfigKey.EXTENT_BYTES, Store.MIB));
+        server.require(server.configure(OPERATOR, ConfigKey.EXTENT_BYTES, MIB));
         server.require(server.configure(OPERATOR, ConfigKey.RECOVER_DELAY_MS, 15_000));
         server.require(server.configure(OPERATOR, ConfigKey.EM_SESSION_TIMEOUT_MS, LEASE_MS));
         server.require(server.configure(OPERATOR, ConfigKey.COPY_DEADLINE_MS, 5_000));
@@ -124,7 +125,7 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
 
     void accept(final long version) {
         server.require(server.submit(server.begin(new AcceptTableEncoder(), OPERATOR)
-                .em(Store.EM)
+                .em(EM)
                 .tableVersion(version)
                 .encodedLength()));
     }

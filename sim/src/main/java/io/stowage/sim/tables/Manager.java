@@ -10,7 +10,6 @@ import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import io.stowage.codecs.Role;
 import io.stowage.sim.store.MemoryTable;
-import io.stowage.sim.store.Store;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -56,7 +55,7 @@ final class Manager implements FrameSink {
         protocol = new ExtentProtocol(
                 new ExtentSettings(),
                 keeper.ledger(),
-                new CommandIdentity(Role.EXTENT_MANAGER, Store.EM, cluster.nextSession()).cluster(1, 2),
+                new CommandIdentity(Role.EXTENT_MANAGER, Cluster.EM, cluster.nextSession()).cluster(1, 2),
                 keeper);
         keeper.attach(protocol);
     }

@@ -68,7 +68,7 @@ record Rebuilder(History history, Cluster cluster, DataOracle oracle, Applicatio
         return new TableRebuild(table, disks, application::kindOf)
                 .uniqueGenerations(true)
                 .plan(
-                        VirtualSession.of(history::nowNs, () -> {
+                        VirtualSession.of(Cluster.EM, history::nowNs, () -> {
                             cluster.tick();
                             disks.poll();
                         }),

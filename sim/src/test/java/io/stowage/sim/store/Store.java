@@ -438,7 +438,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     public RebuildPlan plan(final TableRebuild rebuild) {
-        return rebuild.plan(VirtualSession.of(this::nowNs, () -> runFor(STEP_MS)), queries());
+        return rebuild.plan(VirtualSession.of(EM, this::nowNs, () -> runFor(STEP_MS)), queries());
     }
 
     public long nextId() {
