@@ -51,7 +51,7 @@ class EmbeddedDriverDirectoryTest {
 
             Subprocess.signal(holder, "STOP");
             EmbeddedDriverDirectory.claim(parent).close();
-            assertThat(held.resolve("cnc.dat")).as("while it stands still").exists();
+            assertThat(held.resolve("cnc.dat")).as("while it is stalled").exists();
         } finally {
             holder.destroyForcibly().waitFor();
         }

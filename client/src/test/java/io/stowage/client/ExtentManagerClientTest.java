@@ -139,7 +139,7 @@ class ExtentManagerClientTest {
     }
 
     private void pollUntil(final ExtentManagerClient client, final String line) {
-        waiter.until("it hears '" + line + "', not only " + events, () -> {
+        waiter.until("it receives '" + line + "', not only " + events, () -> {
             client.poll();
             return events.contains(line);
         });

@@ -79,7 +79,7 @@ class StowageClientTest {
             assertThat(server.opened().getFirst().sender).isEqualTo(7);
             assertThat(server.opened().getFirst().incarnation).isEqualTo(3);
         }
-        waiter.until("the server hears the close", () -> server.closes() == 1);
+        waiter.until("the server receives the close", () -> server.closes() == 1);
         assertThat(DRIVER.aeron().isClosed()).as("a shared Aeron stays open").isFalse();
     }
 
@@ -339,7 +339,7 @@ class StowageClientTest {
             // when
             for (int i = 0; i < 5; i++) {
                 clock.addAndGet(second);
-                assertThat(client.poll(IGNORE)).as("frames that wait").isPositive();
+                assertThat(client.poll(IGNORE)).as("queued frames").isPositive();
             }
 
             // then

@@ -84,7 +84,7 @@ class DiskWatchTest {
                 .forEach(chunk -> reportDisk(
                         chunk, disk -> disk.diskLatencyMicros(FAST_MICROS).readIops(6_000)));
         advancePeriods(3);
-        assertThat(scores()).as("others do as much, and are fast").containsOnlyKeys(1, 2);
+        assertThat(scores()).as("other disks are fast under the same load").containsOnlyKeys(1, 2);
     }
 
     @Test

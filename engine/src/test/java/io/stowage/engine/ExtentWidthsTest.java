@@ -91,7 +91,7 @@ class ExtentWidthsTest {
 
         fixture.removeEm(1);
         assertThat(widest())
-                .as("the second tells that it has pairs, of what it was granted fours")
+                .as("the second manager reports width 2 after a grant of width 4")
                 .isEqualTo(2);
     }
 

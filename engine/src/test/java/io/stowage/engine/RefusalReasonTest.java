@@ -171,7 +171,7 @@ class RefusalReasonTest {
 
         commands.reserve(OTHER, 1, 1, item(THIN));
         assertThat(reasons()).containsExactly(Reason.CHUNKS_FULL);
-        assertThat(reserve(item(THIN))).as("its own it can report").isEqualTo(Reason.SPACE_UNSETTLED);
+        assertThat(reserve(item(THIN))).as("it can report its own").isEqualTo(Reason.SPACE_UNSETTLED);
     }
 
     @Test

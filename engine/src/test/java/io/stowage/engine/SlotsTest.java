@@ -183,7 +183,7 @@ class SlotsTest {
         end(OTHER_EM, 0, second.number(), second.number());
         assertThat(reserve(EM, 2, MISSING, item -> item.replicas((short) 2), () -> request.source(1))
                         .result())
-                .as("nobody ends what others run")
+                .as("a manager cannot end another's repositions")
                 .isEqualTo(ResultCode.NO_SLOT);
 
         end(EM, 0, second.number(), second.number());
@@ -193,7 +193,7 @@ class SlotsTest {
                 .isEqualTo(ResultCode.OK);
         assertThat(reserve(EM, 2, MISSING, item -> item.replicas((short) 2), () -> request.source(1))
                         .result())
-                .as("what ended twice is free once")
+                .as("a reposition that ends twice frees its slot once")
                 .isEqualTo(ResultCode.NO_SLOT);
     }
 

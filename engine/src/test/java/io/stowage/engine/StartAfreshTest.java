@@ -103,7 +103,7 @@ class StartAfreshTest {
         assertThat(register("10.0.0.7", 7)).isEqualTo(7);
         assertThat(register("10.0.0.8", 0)).isEqualTo(1_000);
         assertThat(fixture.registerChunk("10.0.0.9", 10_000, Role.CHUNK, 7, 1))
-                .as("an id is given once")
+                .as("an ID is never reused")
                 .isEqualTo(ResultCode.CONFLICT);
         assertThat(register("10.0.0.3", 3)).isEqualTo(3);
         assertThat(register("10.0.0.4", 5_000)).as("of a later state").isEqualTo(5_000);

@@ -152,7 +152,7 @@ class TieringTest {
         fixture.reserve(FAST, Purpose.NEW, item -> item.extents(20));
         fixture.tick(1_000);
 
-        assertThat(fixture.events).as("the quota is taken back").contains(SlotsFreedDecoder.TEMPLATE_ID);
+        assertThat(fixture.events).as("the quota is revoked").contains(SlotsFreedDecoder.TEMPLATE_ID);
         assertThat(allowedElevates(fixture)).isZero();
     }
 

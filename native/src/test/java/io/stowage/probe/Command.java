@@ -30,7 +30,7 @@ record Command(int exitCode, String output) {
             }
             final String output = Files.readString(file, StandardCharsets.UTF_8).strip();
             assertThat(ended)
-                    .as("%s ended; it said: %s", Arrays.asList(command), output)
+                    .as("%s exited with the output: %s", Arrays.asList(command), output)
                     .isTrue();
             return new Command(process.exitValue(), output);
         } catch (final InterruptedException e) {

@@ -84,7 +84,7 @@ class CopiedDirectoryTest {
         final int setBack =
                 registerAt(TestServers.context(scratch.resolve("third")).epochClock(() -> timeMs - DAY_MS), 0, 3);
 
-        assertThat(ids).as("of one copy, restored twice in a second").doesNotHaveDuplicates();
+        assertThat(ids).as("the same backup, restored twice within a second").doesNotHaveDuplicates();
         assertThat(setBack).isGreaterThan(ids.getFirst() + 1);
     }
 

@@ -96,7 +96,7 @@ class UntrustedClientTest {
             }
 
             // then
-            client.awaitUntil(() -> getsConnectReply(server), "those who hang keep everybody out");
+            client.awaitUntil(() -> getsConnectReply(server), "stalled clients block all others");
             CloseHelper.closeAll(stalled);
         }
     }

@@ -51,7 +51,7 @@ class MonitoringPageTest {
             Files.writeString(PAGE, introduction + table);
         }
         assertThat(page.substring(introduction.length()))
-                .as("run this test with WRITE_REFERENCE=yes to write the table anew")
+                .as("run this test with WRITE_REFERENCE=yes to regenerate the table")
                 .isEqualTo(table.toString());
     }
 

@@ -40,7 +40,7 @@ class DurableBenchmarkTest {
                         "hdfs-namenode 8",
                         "ozone-scm 8");
         final Figures alone = report.figures().getFirst();
-        assertThat(alone.syncs()).as("a sync for each answer").isGreaterThanOrEqualTo(alone.extents());
+        assertThat(alone.syncs()).as("one sync per reply").isGreaterThanOrEqualTo(alone.extents());
         final Figures keeper = report.figures().get(3);
         assertThat(keeper.extents()).isGreaterThanOrEqualTo(3 * KeeperAllocator.STOCK);
         assertThat(keeper.records()).as("refills in batches").isPositive().isLessThan(keeper.extents());

@@ -353,7 +353,7 @@ class ChunkProtocolTest {
         final long correlationId = takeKeepAlive().header().correlationId();
         deliver(protocol, server.command(correlationId, ResultCode.UNKNOWN_CHUNK, Reason.NONE, 0, 7));
         assertThat(protocol.state()).isEqualTo(ChunkState.REGISTER_NODE);
-        assertThat(protocol.chunk()).as("the id that it would like to keep").isEqualTo(7);
+        assertThat(protocol.chunk()).as("the requested ID").isEqualTo(7);
     }
 
     @Test

@@ -266,7 +266,7 @@ class ExtentDeltaTest {
         final long version = em.ledger.version();
         em.reconnect(em.ledger.baseVersion() - 1);
         assertThat(em.ledger.version())
-                .as("what was granted under the old one may be gone")
+                .as("earlier grants may have been dropped")
                 .isEqualTo(version + 1);
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
         assertThat(em.report().rows()).isEqualTo(Map.of(new LedgerModel.Key(5, THICK), ONE));
@@ -312,7 +312,7 @@ class ExtentDeltaTest {
         small.protocol.poll(small.nowNs);
         assertThat(DeltaRows.of(small.sent.take()).rows()).containsExactly(row(3, THICK, MINUS_ONE), row(3, THIN, ONE));
         assertThat(small.protocol.requestsInFlight())
-                .as("deltas are no requests")
+                .as("deltas do not count as requests")
                 .isZero();
     }
 

@@ -100,7 +100,7 @@ class ExtentProtocolPropertyTest {
             world.advance(MILLI_NS);
         }
         assertThat(world.server.repositions())
-                .as("seed %d: nobody holds a slot in vain", seed)
+                .as("seed %d: no slot is leaked", seed)
                 .isZero();
     }
 

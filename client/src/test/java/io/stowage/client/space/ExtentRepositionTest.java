@@ -216,7 +216,7 @@ class ExtentRepositionTest {
         assertThat(em.ledger.rxSegments(4, THICK)).isZero();
         assertThat(em.protocol.unmatchedReplies()).isEqualTo(1);
         assertThat(em.protocol.isReporting())
-                .as("a report settles the slots that nobody knows of")
+                .as("a report releases unknown slots")
                 .isTrue();
     }
 
@@ -226,7 +226,7 @@ class ExtentRepositionTest {
         final long refused = em.recover(THICK);
         em.deliver(em.server.command(refused, ResultCode.NOT_READY, Reason.NONE, 2, 1));
         assertThat(em.listener.take()).containsExactly("refused NOT_READY");
-        assertThat(em.protocol.isReporting()).as("a report of ours is in force").isFalse();
+        assertThat(em.protocol.isReporting()).as("this manager's report is in effect").isFalse();
     }
 
     @Test

@@ -110,7 +110,7 @@ class RepositionQueueTest {
         for (int i = 0; i < 5; i++) {
             em.advanceTime(SECOND_NS);
         }
-        assertThat(em.sent.isEmpty()).as("nobody asks before there is news").isTrue();
+        assertThat(em.sent.isEmpty()).as("no request is sent before a change").isTrue();
 
         final UnsafeBuffer event = new UnsafeBuffer(new byte[64]);
         final int length = new ChunkStateChangedEncoder()
@@ -149,7 +149,7 @@ class RepositionQueueTest {
         answer(takeRequest(), 0, 0, 0);
         assertThat(queue.waitingForSlots()).isEqualTo(3);
         em.protocol.poll(em.nowNs);
-        assertThat(em.sent.isEmpty()).as("nobody asks before there is news").isTrue();
+        assertThat(em.sent.isEmpty()).as("no request is sent before a change").isTrue();
 
         slotsFreed(2);
 

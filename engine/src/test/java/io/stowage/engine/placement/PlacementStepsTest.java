@@ -68,7 +68,7 @@ class PlacementStepsTest {
             }
         }
         assertThat(unequalDraws).as("draws of unequally loaded chunks").isGreaterThan(TOPOLOGIES);
-        assertThat(degradedDraws).as("draws of ailing chunks").isGreaterThan(TOPOLOGIES / 10);
+        assertThat(degradedDraws).as("draws of degraded chunks").isGreaterThan(TOPOLOGIES / 10);
     }
 
     private void checkExtent(

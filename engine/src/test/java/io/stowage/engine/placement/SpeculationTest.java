@@ -18,7 +18,7 @@ class SpeculationTest {
     @Test
     void shouldSpeculateOncePerReservationWithoutChangingState() {
         try (PlacementFixture fixture = threeZones()) {
-            assertThat(fixture.engine.speculate()).as("nobody has asked yet").isFalse();
+            assertThat(fixture.engine.speculate()).as("before the first request").isFalse();
             fixture.reserve(THREE);
             final long hash = fixture.engine.stateHash();
 

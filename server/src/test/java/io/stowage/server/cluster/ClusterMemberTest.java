@@ -236,7 +236,7 @@ class ClusterMemberTest {
                 // then: the chunk's reply shows that all those queries were processed
                 chunk.send(chunk.frames.statusQuery());
                 assertRefused(chunk, ResultCode.NOT_AUTHORISED, Reason.NONE);
-                em.awaitUntil(em::isClosed, "who does not listen keeps its session");
+                em.awaitUntil(em::isClosed, "a client that does not poll keeps its session");
             }
         }
     }

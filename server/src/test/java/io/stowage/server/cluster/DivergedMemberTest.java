@@ -66,7 +66,7 @@ class DivergedMemberTest {
             final ClusterMember diverged = cluster.member(DIVERGED);
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 registerNodes(client);
-                client.awaitUntil(() -> !diverged.isRunning(), "the member goes on with another state");
+                client.awaitUntil(() -> !diverged.isRunning(), "the member continues with a different state");
 
                 // then
                 assertThat(diverged.failure())
@@ -117,7 +117,7 @@ class DivergedMemberTest {
             final ClusterMember diverged = cluster.member(DIVERGED);
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 registerNodes(client);
-                client.awaitUntil(() -> !diverged.isRunning(), "the member goes on with another state");
+                client.awaitUntil(() -> !diverged.isRunning(), "the member continues with a different state");
             }
 
             // then
@@ -139,7 +139,7 @@ class DivergedMemberTest {
             final ClusterMember mismatched = cluster.member(DIVERGED);
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 registerNodes(client);
-                client.awaitUntil(() -> !mismatched.isRunning(), "the member goes on with other limits");
+                client.awaitUntil(() -> !mismatched.isRunning(), "the member continues with different limits");
                 assertThat(mismatched.failure())
                         .isInstanceOf(ServerException.class)
                         .hasMessageContaining("differ from the majority");
@@ -173,7 +173,7 @@ class DivergedMemberTest {
                 cluster.stop(mismatched);
                 final ClusterMember member =
                         cluster.start(mismatched, cluster.context(mismatched).hashIntervalBytes(interval));
-                client.awaitUntil(() -> !member.isRunning(), "the member goes on with other settings");
+                client.awaitUntil(() -> !member.isRunning(), "the member continues with different settings");
                 cluster.stop(mismatched);
                 final ClusterMember leader = cluster.awaitLeader();
                 final long before = leader.snapshotCount();

@@ -40,7 +40,7 @@ class DatagramSessionsTest {
 
         assertThat(senderOfFrameClaiming(9, seal)).isEqualTo(DatagramListenerFixture.CHUNK);
         assertThat(senderOfFrameClaiming(DatagramListenerFixture.CHUNK, seal))
-                .as("as one that has not heard the answer")
+                .as("a retry after a lost reply")
                 .isEqualTo(DatagramListenerFixture.CHUNK);
         assertThat(senderOfFrameClaiming(8, seal)).isEqualTo(8);
         assertThat(senderOfFrameClaiming(DatagramListenerFixture.CHUNK, seal))
@@ -57,7 +57,7 @@ class DatagramSessionsTest {
 
         assertThat(listener.receive(CHUNK_ADDRESS, delayed, 1)).isFalse();
         assertThat(listener.drainForwarded()).isZero();
-        assertThat(listener.sent.getLast()).as("the sign to reconnect").hasSize(DatagramSeal.FRAME_OFFSET);
+        assertThat(listener.sent.getLast()).as("the signal to reconnect").hasSize(DatagramSeal.FRAME_OFFSET);
     }
 
     @Test

@@ -40,7 +40,7 @@ public final class FuzzedDatagrams {
             }
         }
         if (listener.drainForwarded() > 0 || listener.sessions.size() != 1) {
-            throw new AssertionError("somebody got in without a seal");
+            throw new AssertionError("an unauthenticated client was admitted");
         }
         if (!listener.receive(
                 CHUNK,

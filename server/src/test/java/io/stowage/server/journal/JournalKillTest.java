@@ -41,7 +41,7 @@ class JournalKillTest {
             long acknowledged = 0;
             for (int i = 0; i < batches; i++) {
                 acknowledged = process.nextPosition();
-                assertThat(acknowledged).as("the process lives").isPositive();
+                assertThat(acknowledged).as("the process is running").isPositive();
             }
             return Math.max(acknowledged, process.kill());
         }

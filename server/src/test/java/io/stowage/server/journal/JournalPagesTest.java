@@ -104,7 +104,7 @@ class JournalPagesTest {
 
             for (int cycle = 0; cycle < 3; cycle++) {
                 assertThat(bytesOnDisk(CrashImage.cyclePath(directory, cycle)))
-                        .as("what batches, their headers and Chronicle's take on top is a third")
+                        .as("the overhead of batches and headers is a third")
                         .isBetween((long) cycleBytes, cycleBytes * 4L / 3 + 4 * PAGE_BYTES);
             }
         }

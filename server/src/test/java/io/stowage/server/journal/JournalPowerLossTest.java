@@ -72,7 +72,7 @@ class JournalPowerLossTest {
                 }
             }
         }
-        assertThat(lost).as("a power loss that loses nothing shows nothing").isPositive();
+        assertThat(lost).as("the power loss must lose unsynced data").isPositive();
     }
 
     private LoopFileSystem create(final String type) throws Exception {
@@ -90,7 +90,7 @@ class JournalPowerLossTest {
             long acknowledged = 0;
             for (int i = 0; i < batches; i++) {
                 acknowledged = process.nextPosition();
-                assertThat(acknowledged).as("the process lives").isPositive();
+                assertThat(acknowledged).as("the process is running").isPositive();
             }
             acknowledged = Math.max(acknowledged, process.catchUp());
             disk.cutPower();

@@ -102,7 +102,7 @@ class JournalSyncTest {
             assertThatThrownBy(appender::commit).isInstanceOf(JournalFailedException.class);
             assertThat(appender.position()).isEqualTo(position);
         }
-        assertThat(force.files).as("a force is never tried again").isEqualTo(forcesBefore);
+        assertThat(force.files).as("a failed sync is never retried").isEqualTo(forcesBefore);
         assertThat(Objects.requireNonNull(MarkFile.read(directory)).closedPosition())
                 .isEqualTo(MarkFile.NOT_CLOSED);
     }

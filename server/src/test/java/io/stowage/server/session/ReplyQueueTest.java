@@ -67,7 +67,7 @@ class ReplyQueueTest {
                     model.add(frame.byteArray());
                 } else {
                     assertThat(queue.used() + 2 * (longest + 16))
-                            .as("seed %s step %s: refused though it has room", seed, step)
+                            .as("seed %s step %s: refused despite free space", seed, step)
                             .isGreaterThan(bound / 2);
                 }
             } else if (!model.isEmpty()) {

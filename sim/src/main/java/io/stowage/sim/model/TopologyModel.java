@@ -64,7 +64,7 @@ public final class TopologyModel {
     public Names place(final int node) {
         final Names place = nodes.get(node);
         if (place == null) {
-            throw new IllegalStateException("the model was not told where node " + node + " stands");
+            throw new IllegalStateException("the model has no location for node " + node);
         }
         return place;
     }

@@ -17,7 +17,7 @@ import java.util.Objects;
 record ClientFault(Mistake mistake) implements Fault {
     private static final Map<String, String> DESCRIPTIONS = Map.of(
             "FENCE_AT_SEND", "A chunk names the newest fence when it sends, not when it measured.",
-            "FREE_TWICE", "A request to give space back comes twice, the second time under another correlation id.",
+            "FREE_TWICE", "A release request is sent twice, with different correlation IDs.",
             "FORGOTTEN_SEGMENT", "An extent manager that restarts forgets a segment that its table holds.",
             "FORGOTTEN_COMMANDS", "An extent manager that restarts forgets commands that still run on the chunks.");
 

@@ -19,7 +19,7 @@ public record Finding(int seeds, String check, int step, String violation) {
     static Finding of(final int seeds, final String violation) {
         final Matcher matcher = REPORTED.matcher(violation);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("a violation names its law first, this does not: " + violation);
+            throw new IllegalArgumentException("a violation must start with its invariant: " + violation);
         }
         final String step = matcher.group(1);
         return new Finding(seeds, matcher.group(2), step == null ? 0 : Integer.parseInt(step), violation);

@@ -19,7 +19,7 @@ public final class MutationTable {
                 .max()
                 .orElse(0);
         final StringBuilder table = new StringBuilder();
-        line(table, width, "fault", "law", "found by", "seeds", "step", "alone", "seeds");
+        line(table, width, "fault", "inv", "found by", "seeds", "step", "alone", "seeds");
         for (final MutationResult result : results) {
             final Finding first = result.first();
             final Finding alone = result.alone();

@@ -57,7 +57,7 @@ record FailingScenario(List<String> lines, String note) {
         } catch (final RuntimeException failed) {
             return "the scenario fails, as it should: " + failed.getMessage();
         }
-        return "the scenario does not fail by itself: the law is broken only beside the model";
+        return "the scenario does not fail by itself: only the comparison with the model shows the violation";
     }
 
     /**

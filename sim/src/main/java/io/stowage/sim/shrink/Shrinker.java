@@ -40,8 +40,8 @@ public final class Shrinker {
                     violation.text(),
                     List.of(),
                     violation.invariant()
-                            + " shows only where the tables of extent managers and the disks are known: the log"
-                            + " alone breaks no law, so that there is no scenario"));
+                            + " can be checked only with the extent tables and disks: the log"
+                            + " alone violates no invariant, so there is no scenario"));
         }
         log.shrink();
         final FailingScenario scenario = FailingScenario.of(log.log(), log.outcome());
@@ -53,7 +53,7 @@ public final class Shrinker {
             final FailingScenario scenario, final String arguments, final Violation violation) {
         final List<String> lines = new ArrayList<>();
         lines.add(FailingScenario.comment(violation.text()));
-        lines.add(FailingScenario.comment("what is left of: stowage sim " + arguments));
+        lines.add(FailingScenario.comment("minimised from: stowage sim " + arguments));
         lines.addAll(scenario.lines());
         return lines;
     }

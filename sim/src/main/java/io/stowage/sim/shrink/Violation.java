@@ -22,7 +22,7 @@ record Violation(int step, String invariant, String text) {
         final String text = result.violations().getFirst();
         final Matcher matcher = MESSAGE.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("a violation names its step and its law first, this does not: " + text);
+            throw new IllegalArgumentException("a violation must start with its step and invariant: " + text);
         }
         return new Violation(Integer.parseInt(matcher.group(1)), matcher.group(2), text);
     }

@@ -56,7 +56,7 @@ final class DiskInvariant {
     void onKeepAlive(final DriveBay bay, final EngineView.AddressRow place) {
         if (!bay.isAt(place)) {
             throw new InvariantBroken(
-                    ID, "the daemon at " + bay + " keeps alive what is said to be elsewhere: " + place);
+                    ID, "the daemon at " + bay + " sends keepalives for a chunk that is registered elsewhere: " + place);
         }
     }
 
@@ -67,7 +67,7 @@ final class DiskInvariant {
     void check(final List<EngineView.AddressRow> places, final List<DriveBay> bays) {
         for (final EngineView.AddressRow place : places) {
             if (place.isAlive() && place.port() == 0) {
-                throw new InvariantBroken(ID, "alive, and nowhere: " + place);
+                throw new InvariantBroken(ID, "a live chunk has no location: " + place);
             }
             for (final DriveBay bay : bays) {
                 final Drive drive = bay.drive();
@@ -89,7 +89,7 @@ final class DiskInvariant {
     void checkStillRemoved(final List<EngineView.AddressRow> places, final Set<Integer> gone) {
         for (final EngineView.AddressRow place : places) {
             if (gone.contains(place.chunk())) {
-                throw new InvariantBroken(ID, "removed, and back by itself: " + place);
+                throw new InvariantBroken(ID, "a removed chunk returned without an operator: " + place);
             }
         }
     }
@@ -114,7 +114,7 @@ final class DiskInvariant {
                 }
             }
         }
-        return drives == healthy.size() ? null : drives + " disks, and healthy are " + healthy;
+        return drives == healthy.size() ? null : drives + " disks, but the healthy chunks are " + healthy;
     }
 
     private boolean owns(final Drive drive, final int chunk) {

@@ -269,7 +269,7 @@ final class GrantCheck {
             if (chunk == wanted.formerPlace() && !feasible.contains(chosen)) {
                 throw new InvariantBroken(
                         "S5",
-                        "chunk " + chunk + " was given back what it lost, though " + PreferenceCheck.ids(feasible)
+                        "chunk " + chunk + " was chosen for the segment that it lost, though " + PreferenceCheck.ids(feasible)
                                 + " could take it: " + wanted);
             }
             final PreferenceRules preferences = new PreferenceRules(cluster, modelRequest, placed);
@@ -277,7 +277,7 @@ final class GrantCheck {
             // choice.
             if (!isMove && preferences.isRebuiltOnPreferredChunk(feasible) && !isFull(wanted.prefer())) {
                 if (chunk != wanted.prefer()) {
-                    throw wrongGrant(chunk, locations, "it could be renewed in its place", wanted);
+                    throw wrongGrant(chunk, locations, "it could be refreshed in place", wanted);
                 }
             } else if (!isMove
                     && (!wanted.isRx() || feasible.stream().map(Chunk::id).noneMatch(this::isFull))) {
@@ -334,7 +334,7 @@ final class GrantCheck {
                 wanted.excluded().contains(wanted.prefer()) && chunks.containsKey(wanted.prefer());
         final boolean prefersUnknownZone = wanted.preferZone() != 0 && !zones.containsKey(wanted.preferZone());
         if (prefersExcluded ? result != ResultCode.MALFORMED : prefersUnknownZone && isPlacementResult(result)) {
-            throw new InvariantBroken("protocol", "prefers what cannot be, found " + result + ": " + wanted);
+            throw new InvariantBroken("protocol", "expected a refusal of the invalid preference, found " + result + ": " + wanted);
         }
     }
 

@@ -108,7 +108,7 @@ final class GroundTruth {
         if (needed > counted) {
             throw new InvariantBroken(
                     "S1",
-                    where + ": expected at least " + needed + " bytes that are there, found " + counted + ": " + terms);
+                    where + ": expected at least " + needed + " stored bytes, found " + counted + ": " + terms);
         }
     }
 

@@ -54,7 +54,7 @@ record MoveCheck(SlotModel slots) {
      */
     void checkRefused(final Cluster cluster, final Request request, final int source) {
         if (!cluster.chunk(source).isReady()) {
-            throw new InvariantBroken("S5", "a segment is kept on chunk " + source + ", which takes none: " + request);
+            throw new InvariantBroken("S5", "a segment is kept on chunk " + source + ", which accepts no segments: " + request);
         }
     }
 

@@ -243,7 +243,7 @@ final class Operator {
 
         @Override
         public void tick(final long millis, final long stepMs) {
-            throw new UnsupportedOperationException("time belongs to the simulation");
+            throw new UnsupportedOperationException("only the simulation advances the clock");
         }
 
         @Override

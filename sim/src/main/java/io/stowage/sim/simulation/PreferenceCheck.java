@@ -23,7 +23,7 @@ record PreferenceCheck(PreferenceRules rules, DecodedItem wanted) {
         final Request request = rules.request();
         final List<Chunk> best = rules.best(feasible);
         if (!best.contains(chosen)) {
-            throw broken(chosen, "better by room, zone and spread are " + ids(best));
+            throw broken(chosen, "better by free space, zone and spread are " + ids(best));
         }
         final Chunk preferred = rules.cluster().chunks().get(request.preferredChunk());
         final boolean isUndecided = preferred != null && request.isFirst(rules.placed()) && isBorderline(preferred);
@@ -33,12 +33,12 @@ record PreferenceCheck(PreferenceRules rules, DecodedItem wanted) {
         final List<Chunk> emptiest = rules.emptiest(best);
         if (!isUndecided && rules.mustTakePreferred(best)) {
             if (!chosen.equals(preferred)) {
-                throw broken(chosen, "the preferred chunk would do");
+                throw broken(chosen, "the preferred chunk is eligible");
             }
         } else if (!emptiest.contains(chosen)) {
             throw broken(
                     chosen,
-                    "the most room is on " + ids(emptiest) + ", "
+                    "the most free space is on " + ids(emptiest) + ", "
                             + request.freeBytes(rules.cluster(), emptiest.getFirst()) + " bytes beside "
                             + request.freeBytes(rules.cluster(), chosen));
         }

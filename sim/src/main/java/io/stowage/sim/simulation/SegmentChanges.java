@@ -114,7 +114,7 @@ final class SegmentChanges {
         try {
             change.run();
         } catch (final IllegalArgumentException | IllegalStateException notHeld) {
-            throw new InvariantBroken("client", "the ledger is not what the table holds: " + notHeld.getMessage());
+            throw new InvariantBroken("client", "the ledger differs from the table: " + notHeld.getMessage());
         }
     }
 }

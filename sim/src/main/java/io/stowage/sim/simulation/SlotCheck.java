@@ -73,7 +73,7 @@ final class SlotCheck {
     static void checkHealed(final Engine engine) {
         final Map<Long, Held> held = held(engine);
         if (!held.isEmpty()) {
-            throw new InvariantBroken("S3", "nothing runs, and slots are held by " + held);
+            throw new InvariantBroken("S3", "no copy is running, but slots are held by " + held);
         }
     }
 

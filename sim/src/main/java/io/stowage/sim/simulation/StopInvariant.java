@@ -102,7 +102,7 @@ final class StopInvariant {
             }
             require(
                     !isApprovalInForce(before),
-                    "owner " + request.owner() + " got the lock while " + before.owner + " holds a yes");
+                    "owner " + request.owner() + " got the lock while " + before.owner + " holds an approval");
         }
         hold = null;
         if (request.mode() != StopMode.HOLD) {
@@ -111,10 +111,10 @@ final class StopInvariant {
         final Hold renewed = before != null && before.owner == request.owner() && before.nodes.equals(nodes)
                 ? before
                 : new Hold(request.owner(), nodes);
-        require(!result.held() || isApproved || renewed.isConfirmed, "the nodes " + nodes + " are held without a yes");
+        require(!result.held() || isApproved || renewed.isConfirmed, "the nodes " + nodes + " are held without approval");
         require(
                 result.held() || !(isApproved || isApprovalInForce(renewed)),
-                "the yes for the nodes " + nodes + " is not held");
+                "the approval for the nodes " + nodes + " is not held");
         if (result.held() || result.answer() == StopAnswer.PENDING) {
             hold = renewed;
             renewed.isConfirmed = result.held();
@@ -131,7 +131,7 @@ final class StopInvariant {
             final boolean hasCounted = hasCounted(em, result);
             for (final ExtentRecord extent : hasCounted ? em.sent.atReport().values() : List.<ExtentRecord>of()) {
                 if (oracle.dependsOn(extent, nodes, true)) {
-                    throw wrongApproval("yes", nodes, em, extent);
+                    throw wrongApproval("an approval", nodes, em, extent);
                 }
             }
             for (final ExtentRecord extent : em.table().values()) {
@@ -140,7 +140,7 @@ final class StopInvariant {
                         ? deadline.isDue(em, extent)
                         : extent.faults() == (known == null ? 0 : known.faults());
                 if (mustBeKnown && oracle.dependsOn(extent, nodes, false)) {
-                    throw wrongApproval(hasCounted ? "a late yes" : "a yes without a count", nodes, em, extent);
+                    throw wrongApproval(hasCounted ? "a late approval" : "an approval without a count", nodes, em, extent);
                 }
             }
         }
@@ -211,7 +211,7 @@ final class StopInvariant {
                     confirmed.knownFaults.put(key, -1);
                 } else if (extent.faults() == confirmed.knownFaults.getOrDefault(key, 0)
                         && oracle.dependsOn(extent, confirmed.nodes, false)) {
-                    throw wrongApproval("a held yes", confirmed.nodes, em, extent);
+                    throw wrongApproval("a held approval", confirmed.nodes, em, extent);
                 }
             }
         }

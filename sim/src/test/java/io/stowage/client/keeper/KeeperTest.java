@@ -120,7 +120,7 @@ class KeeperTest {
         store.awaitConsistent();
 
         assertThat(store.extent(extent.id()).segments()).isEqualTo(extent.segments());
-        store.await("nothing is told any more", () -> store.queries().troubles().isEmpty());
+        store.await("nothing more is reported", () -> store.queries().troubles().isEmpty());
     }
 
     @Test
@@ -249,7 +249,7 @@ class KeeperTest {
                 .containsExactly(tuple(TroubleKind.COPIES_FAILING, 1L));
         store.disks.all.values().forEach(disk -> disk.refusesReads = false);
         store.awaitConsistent();
-        store.await("nothing is told any more", () -> store.queries().troubles().isEmpty());
+        store.await("nothing more is reported", () -> store.queries().troubles().isEmpty());
     }
 
     @Test
@@ -349,7 +349,7 @@ class KeeperTest {
 
         store.disconnect();
 
-        store.await("it is told to stop", store.disks.copies.getFirst()::isCancelled);
+        store.await("it receives the stop request", store.disks.copies.getFirst()::isCancelled);
     }
 
     // Deletion safety

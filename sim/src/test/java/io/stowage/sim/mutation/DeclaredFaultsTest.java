@@ -133,7 +133,7 @@ class DeclaredFaultsTest {
         // then
         assertThat(results).containsExactly(new MutationResult(fault, null, null, 2));
         assertThat(MutationTable.of(results)).isEqualTo("""
-                        fault            law  found by   seeds   step  alone      seeds
+                        fault            inv  found by   seeds   step  alone      seeds
                         excluded-chosen  S5   NOT FOUND      2      -  -              -
                         0 of 1 faults found
                         """);

@@ -59,7 +59,7 @@ class PreferenceCheckTest {
         assertThatCode(() -> check.check(feasible, cluster.chunk(3))).doesNotThrowAnyException();
         assertThatThrownBy(() -> check.check(feasible, cluster.chunk(2)))
                 .isInstanceOf(InvariantBroken.class)
-                .hasMessageContaining("better by room, zone and spread are [3]");
+                .hasMessageContaining("better by free space, zone and spread are [3]");
     }
 
     private static PreferenceCheck beside(final int placed, final Cluster cluster) {

@@ -93,7 +93,7 @@ class SafetySimulationTest {
         "2490, 800, 18, 3, the spread check ignored prefetched placements in the limit for pinned data",
     })
     @Tag("slow")
-    void shouldKeepTheLawsInHistoriesThatOnceFailed(
+    void shouldKeepTheInvariantsInHistoriesThatOnceFailed(
             final long seed, final int steps, final int chunks, final int ems, final String bug) {
         assertThat(SafetySimulation.run(SimulationOptions.of(seed, steps).withFleet(chunks, ems))
                         .violations())

@@ -105,7 +105,7 @@ public final class ManySessions {
         chunks.forEach(Chunk::startTracking);
         members.process(members.awaitLeader()).kill();
         final long killedNs = System.nanoTime();
-        await("nobody was answered again", () -> chunks.stream().anyMatch(Chunk::hasRecovered));
+        await("replies did not resume", () -> chunks.stream().anyMatch(Chunk::hasRecovered));
         final long firstNs = System.nanoTime() - killedNs;
         await("not all were answered again", () -> chunks.stream().allMatch(Chunk::hasRecovered));
         final long allNs = System.nanoTime() - killedNs;

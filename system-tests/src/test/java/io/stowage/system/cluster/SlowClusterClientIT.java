@@ -80,7 +80,7 @@ class SlowClusterClientIT {
         while (!condition.getAsBoolean()) {
             idle.idle(client.poll());
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("waited in vain; the client heard '" + disconnection + "'");
+                throw new AssertionError("timed out; the client received '" + disconnection + "'");
             }
         }
     }

@@ -53,7 +53,7 @@ class ClusterUpIT {
                     .isEqualToIgnoringNewLines("snapshot requested on all members and completed on the leader");
 
             assertThat(Cli.run("status", "--dir", root).status())
-                    .as("the folder that the members share leads to them")
+                    .as("the members are found through their parent directory")
                     .isZero();
             assertThat(Cli.run("cluster", "up", "--dir", root).errorLine(ExitCode.FAILED))
                     .startsWith("stowage: members of " + root + " run already");

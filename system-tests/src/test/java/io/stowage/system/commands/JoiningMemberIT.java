@@ -38,7 +38,7 @@ class JoiningMemberIT {
                 TimeUnit.MILLISECONDS.sleep(200);
                 status = Cli.run("cluster", "status", "--json", "--dir", directory.toString());
             }
-            assertThat(status.status()).as("nobody leads").isEqualTo(1);
+            assertThat(status.status()).as("there is no leader").isEqualTo(1);
             assertThat(Cli.parse(status.out()))
                     .extracting(row -> row.get("role").asString())
                     .containsExactly("JOINING", "SILENT", "SILENT");

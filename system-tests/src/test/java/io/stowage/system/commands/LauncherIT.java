@@ -275,7 +275,7 @@ assertThat(first.err()).contains("TieredStopAtLevel").doesNotContain("AOTMode");
         assertThat(second.status()).isZero();
         assertThat(second.out())
                 .contains("io.stowage.server.standalone.ServerAssembly source: shared objects file")
-                .as("what waits for a scrape or a recording")
+                .as("classes that only a scrape or a recording needs")
                 .doesNotContain("JvmMetrics source", "BatchEvent source: file")
                 .as("machine code")
                 .doesNotContain("AOT code entries");

@@ -104,7 +104,7 @@ class CppClientIT {
                         seed, javaHistory.run(new JavaChunkPuppet(javaHistory), 800), cppHistory.run(cpp, 800), seen);
             }
         }
-        assertThat(seen).as("what has happened in the histories").containsAll(wanted);
+        assertThat(seen).as("events covered by the histories").containsAll(wanted);
     }
 
     @Test

@@ -132,7 +132,7 @@ class CppExtentManagerIT {
                 cppHistory.verify();
             }
         }
-        assertThat(seen).as("what has happened in the histories").containsAll(wanted);
+        assertThat(seen).as("events covered by the histories").containsAll(wanted);
     }
 
     @Test

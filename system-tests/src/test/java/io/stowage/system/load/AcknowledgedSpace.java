@@ -212,7 +212,7 @@ public final class AcknowledgedSpace {
     private SentRequest removeInFlight(final long correlationId) {
         final SentRequest request = inFlight.remove(correlationId);
         if (request == null) {
-            throw new AssertionError("an answer to what nobody asked: " + correlationId);
+            throw new AssertionError("a reply without a request: " + correlationId);
         }
         return request;
     }

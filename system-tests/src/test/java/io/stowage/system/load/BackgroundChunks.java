@@ -43,7 +43,7 @@ public final class BackgroundChunks implements AutoCloseable {
      */
     long awaitKeepAlives() {
         final long startNs = System.nanoTime();
-        await("the chunks are not heard any more", chunk -> chunk.lastAckNs - startNs >= 0);
+        await("the chunks' keepalives no longer arrive", chunk -> chunk.lastAckNs - startNs >= 0);
         return chunks.stream()
                 .mapToLong(chunk -> chunk.longestGapNs.getAndSet(0))
                 .max()

@@ -89,7 +89,7 @@ public final class ServerClockSteps {
                 BlockingOperator.connect(session(clients, Role.OPERATOR), FaultClients.TIMEOUT_NS)) {
             final ClusterStatus status = operator.status();
             if (status.healthy() != CHUNKS) {
-                throw new AssertionError("chunks that speak are taken for silent: " + status);
+                throw new AssertionError("live chunks are considered unresponsive: " + status);
             }
         }
     }

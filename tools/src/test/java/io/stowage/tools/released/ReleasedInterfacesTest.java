@@ -109,7 +109,7 @@ class ReleasedInterfacesTest {
                 .toList();
 
         assertThat(commands)
-                .as("commands with --json that JsonFacts neither asks nor names as not asked")
+                .as("commands with --json that JsonFacts neither runs nor lists as skipped")
                 .isEmpty();
     }
 }
