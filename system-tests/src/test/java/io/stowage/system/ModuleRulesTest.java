@@ -80,7 +80,7 @@ class ModuleRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tools", "common", "planner", "scenario", "system"})
+    @ValueSource(strings = {"tools", "common", "planner", "scenario", "sim", "system"})
     void shouldHaveNoCycleBetweenThePackagesOfAModule(final String module) {
         slices().matching("io.stowage.(**)")
                 .should()

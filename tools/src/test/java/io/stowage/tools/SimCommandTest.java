@@ -2,7 +2,7 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.sim.simulation.Simulation;
+import io.stowage.sim.protocol.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.sim.simulation.SimulationResult;
 import io.stowage.tools.cli.ExitCode;

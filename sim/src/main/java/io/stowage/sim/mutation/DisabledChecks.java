@@ -11,7 +11,8 @@ import java.util.List;
  * invariant.
  */
 final class DisabledChecks {
-    private static final String SIMULATION = "io.stowage.sim.simulation.";
+    private static final String PROTOCOL = "io.stowage.sim.protocol.";
+private static final String SAFETY = "io.stowage.sim.safety.";
 
     private DisabledChecks() {}
 
@@ -21,49 +22,49 @@ final class DisabledChecks {
      */
     static List<ClassEdit> allBut(final Invariant invariant) {
         final List<ClassEdit> edits = new ArrayList<>();
-        edits.add(edit(SIMULATION + "ReferenceModelCheck", "compare", Edit.returns(0)));
+        edits.add(edit(PROTOCOL + "ReferenceModelCheck", "compare", Edit.returns(0)));
         if (invariant != Invariant.S1) {
-            edits.add(edit(SIMULATION + "GroundTruth", "checkNeverUnderCounted/1", Edit.returns(0)));
-            edits.add(edit(SIMULATION + "GroundTruth", "checkNeverUnderCounted/2", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "GroundTruth", "checkNeverUnderCounted/1", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "GroundTruth", "checkNeverUnderCounted/2", Edit.returns(0)));
         }
         if (invariant != Invariant.S2) {
-            edits.add(edit(SIMULATION + "GrantCheck", "onExtent", Edit.result("HardRules.fits", 1)));
-            edits.add(edit(SIMULATION + "GrantCheck", "requireHeadroom", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "GrantCheck", "onExtent", Edit.result("HardRules.fits", 1)));
+            edits.add(edit(PROTOCOL + "GrantCheck", "requireHeadroom", Edit.returns(0)));
         }
         if (invariant != Invariant.S4) {
-            edits.add(edit(SIMULATION + "SlotCheck", "check", Edit.returns(0)));
-            edits.add(edit(SIMULATION + "SlotCheck", "checkCommands", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "SlotCheck", "check", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "SlotCheck", "checkCommands", Edit.returns(0)));
         }
         if (invariant != Invariant.S5) {
-            edits.add(edit(SIMULATION + "GrantCheck", "onExtent", Edit.result("String.isEmpty", 1)));
-            edits.add(edit(SIMULATION + "GrantCheck", "onRefused", Edit.returns(0)));
-            edits.add(edit(SIMULATION + "PreferenceCheck", "check", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "GrantCheck", "onExtent", Edit.result("String.isEmpty", 1)));
+            edits.add(edit(PROTOCOL + "GrantCheck", "onRefused", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "PreferenceCheck", "check", Edit.returns(0)));
         }
         if (invariant != Invariant.S9) {
             edits.add(edit("io.stowage.engine.Engine", "verify", Edit.returns(0)));
         }
-        edits.add(edit(SIMULATION + "HeadroomInvariants", "requireWidest", Edit.returns(0)));
+        edits.add(edit(PROTOCOL + "HeadroomInvariants", "requireWidest", Edit.returns(0)));
         if (invariant != Invariant.S10) {
-            edits.add(edit(SIMULATION + "HeadroomInvariants", "requireNoLess", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "HeadroomInvariants", "requireNoLess", Edit.returns(0)));
         }
         if (invariant != Invariant.S11) {
-            edits.add(edit(SIMULATION + "HeadroomInvariants", "requireJustifiedRefusal", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "HeadroomInvariants", "requireJustifiedRefusal", Edit.returns(0)));
         }
         if (invariant != Invariant.S3) {
-            edits.add(edit(SIMULATION + "GroundTruth", "checkHealed", Edit.returns(0)));
+            edits.add(edit(PROTOCOL + "GroundTruth", "checkHealed", Edit.returns(0)));
         }
         if (invariant.needsKeeper() && invariant != Invariant.S13) {
-            edits.add(edit(SIMULATION + "SurvivalInvariant", "check", Edit.returns(0)));
+            edits.add(edit(SAFETY + "SurvivalInvariant", "check", Edit.returns(0)));
         }
         if (invariant.needsKeeper() && invariant != Invariant.S14) {
-            edits.add(edit(SIMULATION + "StopInvariant", "onResult", Edit.returns(0)));
-            edits.add(edit(SIMULATION + "StopInvariant", "check", Edit.returns(0)));
+            edits.add(edit(SAFETY + "StopInvariant", "onResult", Edit.returns(0)));
+            edits.add(edit(SAFETY + "StopInvariant", "check", Edit.returns(0)));
         }
         if (invariant == Invariant.S19) {
             // A stuck extent is not moved or converted either, and convergence checks that before it checks repairs.
-            edits.add(edit(SIMULATION + "ConversionInvariant", "unconverted", Edit.returns(0)));
-            edits.add(edit(SIMULATION + "SafetySimulation", "poorSpread", Edit.returns(0)));
-            edits.add(edit(SIMULATION + "MoveInvariant", "remoteExtent", Edit.returns(0)));
+            edits.add(edit(SAFETY + "ConversionInvariant", "unconverted", Edit.returns(0)));
+            edits.add(edit(SAFETY + "SafetySimulation", "poorSpread", Edit.returns(0)));
+            edits.add(edit(SAFETY + "MoveInvariant", "remoteExtent", Edit.returns(0)));
         }
         return edits;
     }

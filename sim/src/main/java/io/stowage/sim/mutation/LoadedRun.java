@@ -1,6 +1,6 @@
 package io.stowage.sim.mutation;
 
-import io.stowage.sim.simulation.Simulation;
+import io.stowage.sim.protocol.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import java.util.function.BiFunction;
 

@@ -1,6 +1,6 @@
 package io.stowage.sim.mutation;
 
-import io.stowage.sim.simulation.SafetySimulation;
+import io.stowage.sim.safety.SafetySimulation;
 import java.util.function.BiFunction;
 
 /**

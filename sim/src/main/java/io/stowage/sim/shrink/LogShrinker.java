@@ -2,7 +2,7 @@ package io.stowage.sim.shrink;
 
 import io.stowage.scenario.ScenarioWriter;
 import io.stowage.scenario.log.LogEntry;
-import io.stowage.sim.simulation.LogCheck;
+import io.stowage.sim.protocol.LogCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.stowage.sim.shrink;
 
-import io.stowage.sim.simulation.RecordedRun;
-import io.stowage.sim.simulation.Simulation;
+import io.stowage.sim.protocol.RecordedRun;
+import io.stowage.sim.protocol.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import java.util.function.Consumer;
 

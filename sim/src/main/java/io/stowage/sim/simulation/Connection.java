@@ -7,9 +7,9 @@ import java.util.ArrayDeque;
  * A simulated session between a client and the server: one ordered queue of frames in each direction. It can be dropped
  * at any time.
  */
-final class Connection {
+public final class Connection {
     /** A frame in flight, with its arrival time. */
-    static final class Packet {
+    public static final class Packet {
         private final long dueNs;
         private final byte[] frame;
 
@@ -18,20 +18,20 @@ final class Connection {
             this.frame = frame;
         }
 
-        long dueNs() {
+        public long dueNs() {
             return dueNs;
         }
 
-        byte[] frame() {
+        public byte[] frame() {
             return frame;
         }
     }
 
-    final long sessionId;
-    final Role role;
-    final int owner;
-    final ArrayDeque<Packet> toServer = new ArrayDeque<>();
-    final ArrayDeque<Packet> toClient = new ArrayDeque<>();
+    public final long sessionId;
+    public final Role role;
+    public final int owner;
+    public final ArrayDeque<Packet> toServer = new ArrayDeque<>();
+    public final ArrayDeque<Packet> toClient = new ArrayDeque<>();
     private byte[] lastSent = new byte[0];
     private boolean cut;
     private boolean closed;
@@ -52,7 +52,7 @@ final class Connection {
     }
 
     /** Returns whether the client has dropped the session. Frames that it sent earlier may still arrive. */
-    boolean isCut() {
+    public boolean isCut() {
         return cut;
     }
 
@@ -62,7 +62,7 @@ final class Connection {
     }
 
     /** Returns whether the server has closed the session and accepts no more frames from it. */
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 

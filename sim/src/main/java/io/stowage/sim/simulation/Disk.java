@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * The simulated storage of one chunk: the capacity of each tier, and the segments that extent managers have stored
  * there.
  */
-final class Disk {
+public final class Disk {
     private static final long THIN_BLOCK_BYTES = 256 << 10;
 
     private final Map<Tier, Long> totalBytes = new EnumMap<>(Tier.class);
@@ -81,7 +81,7 @@ final class Disk {
         segments.remove(segment);
     }
 
-    void forEach(final Consumer<Segment> consumer) {
+    public void forEach(final Consumer<Segment> consumer) {
         segments.forEach(consumer);
     }
 
@@ -99,7 +99,7 @@ final class Disk {
     }
 
     /** Writes a random amount to a random thin segment, limited by the tier's free space. */
-    void write(final World world) {
+    public void write(final World world) {
         final List<Segment> thin = new ArrayList<>();
         for (final Segment segment : segments) {
             if (segment.isThin()) {

@@ -4,7 +4,7 @@ import io.stowage.client.chunk.ChunkMeasurement;
 import java.util.Locale;
 
 /** The health of a simulated disk, which determines the latency and SMART data that its daemon reports. */
-enum DiskCondition {
+public enum DiskCondition {
     SOUND,
     SLOW,
     /** The disk has used up its rated endurance, and reports degraded reliability. */
@@ -15,13 +15,13 @@ enum DiskCondition {
     /** Neither the disk's latency nor its SMART data can be read. */
     UNMEASURED;
 
-    static final int HEALTHY_LATENCY_MICROS = 500;
+    public static final int HEALTHY_LATENCY_MICROS = 500;
 
     private static final int SLOW_FACTOR = 64;
     private static final int KELVIN = 310;
 
     /** Returns the fault name under which a change to this condition is counted. */
-    String fault() {
+    public String fault() {
         return "disk " + name().toLowerCase(Locale.ROOT);
     }
 

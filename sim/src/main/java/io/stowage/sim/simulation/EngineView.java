@@ -39,30 +39,30 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the engine's state (space accounting, chunks, configuration) through its ordinary queries. */
-final class EngineView {
+public final class EngineView {
     /** The space accounting of one tier of a chunk. */
-    record SpaceRow(int chunk, Tier tier, long capacity, long allocated, Terms normal, Terms prioritized) {
+    public record SpaceRow(int chunk, Tier tier, long capacity, long allocated, Terms normal, Terms prioritized) {
         Terms of(final Priority priority) {
             return priority == Priority.NORMAL ? normal : prioritized;
         }
     }
 
     /** A chunk's node, pool, state and disk health score, according to the engine. */
-    record ChunkRow(int node, int pool, AdminState adminState, Health health, Isolation isolation, int score) {
-        boolean ready() {
+    public record ChunkRow(int node, int pool, AdminState adminState, Health health, Isolation isolation, int score) {
+        public boolean ready() {
             return adminState == AdminState.IN_USE && health == Health.HEALTHY && isolation == Isolation.NONE;
         }
     }
 
     /** A chunk's address and health, according to the engine. */
-    record AddressRow(int chunk, int node, String ip, int port, Health health) {
-        boolean isAlive() {
+    public record AddressRow(int chunk, int node, String ip, int port, Health health) {
+        public boolean isAlive() {
             return health == Health.HEALTHY || health == Health.WARNING;
         }
     }
 
     /** For one tier of a pool, the space available to new data and the rebuild headroom that is kept free. */
-    record HeadroomRow(
+    public record HeadroomRow(
             int pool,
             Tier tier,
             int chunks,
@@ -74,14 +74,14 @@ final class EngineView {
             long extentsOfTwo,
             long extentsOfThree) {}
 
-    static final Tier[] TIERS = {Tier.CAPACITY, Tier.PERFORMANCE};
+    public static final Tier[] TIERS = {Tier.CAPACITY, Tier.PERFORMANCE};
     private static final Terms NOTHING = new Terms(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     private final UnaryOperator<byte[]> query;
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final MessageHeaderDecoder replyHeader = new MessageHeaderDecoder();
 
-    EngineView(final UnaryOperator<byte[]> query) {
+    public EngineView(final UnaryOperator<byte[]> query) {
         this.query = query;
     }
 
@@ -94,7 +94,7 @@ final class EngineView {
      * Returns a chunk's space usage, with a row for each tier that it offers or has space counted in; none if the chunk
      * is unknown. Chunk 0 selects all chunks.
      */
-    List<SpaceRow> space(final int chunk) {
+    public List<SpaceRow> space(final int chunk) {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final SpaceQueryEncoder encoder = Blank.message(new SpaceQueryEncoder(), buffer, messageHeader);
         fillHeader(encoder.header());
@@ -137,7 +137,7 @@ final class EngineView {
     }
 
     /** Returns the space usage of each tier of each chunk, grouped by chunk ID. */
-    Map<Integer, List<SpaceRow>> spaceByChunk() {
+    public Map<Integer, List<SpaceRow>> spaceByChunk() {
         final Map<Integer, List<SpaceRow>> rows = new TreeMap<>();
         space().forEach(row ->
                 rows.computeIfAbsent(row.chunk(), absent -> new ArrayList<>()).add(row));
@@ -148,7 +148,7 @@ final class EngineView {
      * Returns the tier's row among a chunk's rows, or null if the chunk neither offers the tier nor has space counted
      * in it.
      */
-    static @Nullable SpaceRow of(final List<SpaceRow> rows, final Tier tier) {
+    public static @Nullable SpaceRow of(final List<SpaceRow> rows, final Tier tier) {
         for (final SpaceRow row : rows) {
             if (row.tier() == tier) {
                 return row;
@@ -158,7 +158,7 @@ final class EngineView {
     }
 
     /** Returns a chunk's space counters for one tier and priority; all zero if the tier is not among {@code rows}. */
-    static Terms of(final List<SpaceRow> rows, final Tier tier, final Priority priority) {
+    public static Terms of(final List<SpaceRow> rows, final Tier tier, final Priority priority) {
         final SpaceRow row = of(rows, tier);
         return row == null ? NOTHING : row.of(priority);
     }
@@ -200,7 +200,7 @@ final class EngineView {
         return scores;
     }
 
-    Map<Integer, ChunkRow> chunks() {
+    public Map<Integer, ChunkRow> chunks() {
         final Map<Integer, Integer> scores = scores();
         final Map<Integer, ChunkRow> chunks = new TreeMap<>();
         for (final ChunksReplyDecoder.RowsDecoder row : chunkRows()) {
@@ -218,7 +218,7 @@ final class EngineView {
     }
 
     /** Returns the space available to new data in each pool and tier, ignoring the licence. */
-    List<HeadroomRow> headroom() {
+    public List<HeadroomRow> headroom() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final HeadroomQueryEncoder encoder = Blank.message(new HeadroomQueryEncoder(), buffer, messageHeader);
         fillHeader(encoder.header());
@@ -244,7 +244,7 @@ final class EngineView {
     }
 
     /** Returns the zone names by zone ID. */
-    Map<Integer, String> zones() {
+    public Map<Integer, String> zones() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final TopologyQueryEncoder encoder = Blank.message(new TopologyQueryEncoder(), buffer, messageHeader);
         fillHeader(encoder.header());
@@ -261,7 +261,7 @@ final class EngineView {
         return zones;
     }
 
-    Map<ConfigKey, Long> config() {
+    public Map<ConfigKey, Long> config() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
         final ConfigQueryEncoder encoder = Blank.message(new ConfigQueryEncoder(), buffer, messageHeader);
         fillHeader(encoder.header());
@@ -282,8 +282,8 @@ final class EngineView {
     }
 
     private static void fillHeader(final CommandHeaderEncoder header) {
-        header.clusterHigh(SimulatedServer.CLUSTER_HIGH)
-                .clusterLow(SimulatedServer.CLUSTER_LOW)
+        header.clusterHigh(World.CLUSTER_HIGH)
+                .clusterLow(World.CLUSTER_LOW)
                 .correlationId(0)
                 .incarnation(0)
                 .sender(0)

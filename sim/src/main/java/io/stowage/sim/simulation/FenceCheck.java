@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * restart), and from a session older than the newest one that the incarnation has used. It must refuse no other command
  * as {@code FENCED}.
  */
-final class FenceCheck {
+public final class FenceCheck {
     private static final long NO_SESSION = 0;
 
     /** A client's newest incarnation known to the engine, and the session that it last used. */
@@ -31,7 +31,7 @@ final class FenceCheck {
      * Returns whether the engine must refuse a command, because it names another cluster, or comes from an earlier
      * process or an older session of its sender.
      */
-    boolean mustBeRefused(final long sessionId, final byte[] frame) {
+    public boolean mustBeRefused(final long sessionId, final byte[] frame) {
         final CommandHeaderDecoder header = header(frame);
         return namesAnotherCluster(header) || isOlder(sessionId, frame, header);
     }
@@ -41,7 +41,7 @@ final class FenceCheck {
      * got {@code FENCED}. An accepted extent manager command or chunk keepalive makes its process and session the
      * sender's newest.
      */
-    void onAnswered(final long sessionId, final byte[] frame, final byte[] reply) {
+    public void onAnswered(final long sessionId, final byte[] frame, final byte[] reply) {
         final ResultCode result = FrameFields.result(reply);
         final CommandHeaderDecoder header = header(frame);
         if (namesAnotherCluster(header)) {
@@ -73,12 +73,12 @@ final class FenceCheck {
     }
 
     /** Forgets all clients, after the server has lost its state. */
-    void forgetAll() {
+    public void forgetAll() {
         known.clear();
     }
 
     /** Forgets the session IDs, which are meaningless after a server restart. */
-    void forgetSessions() {
+    public void forgetSessions() {
         known.values()
                 .forEach(of -> of.replaceAll((sender, client) -> new KnownClient(client.incarnation(), NO_SESSION)));
     }
@@ -126,8 +126,8 @@ final class FenceCheck {
     }
 
     private static boolean namesAnotherCluster(final CommandHeaderDecoder header) {
-        return header.clusterHigh() != SimulatedServer.CLUSTER_HIGH
-                || header.clusterLow() != SimulatedServer.CLUSTER_LOW;
+        return header.clusterHigh() != World.CLUSTER_HIGH
+                || header.clusterLow() != World.CLUSTER_LOW;
     }
 
     private static CommandHeaderDecoder header(final byte[] frame) {

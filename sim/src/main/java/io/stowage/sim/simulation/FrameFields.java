@@ -10,26 +10,26 @@ import io.stowage.codecs.ResultCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads common fields, such as the template ID and the result code, from an encoded frame. */
-final class FrameFields {
+public final class FrameFields {
     private FrameFields() {}
 
-    static int templateId(final byte[] reply) {
+    public static int templateId(final byte[] reply) {
         return new MessageHeaderDecoder().wrap(new UnsafeBuffer(reply), 0).templateId();
     }
 
     /** Returns the result code of any reply; all replies begin with the same header. */
-    static ResultCode result(final byte[] reply) {
+    public static ResultCode result(final byte[] reply) {
         return new ReplyHeaderDecoder()
                 .wrap(new UnsafeBuffer(reply), MessageHeaderDecoder.ENCODED_LENGTH)
                 .result();
     }
 
-    static boolean isOk(final byte[] reply) {
+    public static boolean isOk(final byte[] reply) {
         return result(reply) == ResultCode.OK;
     }
 
     /** Returns whether the reply to a keepalive shows that the chunk may receive new segments; false for a refusal. */
-    static boolean isChunkReady(final byte[] reply) {
+    public static boolean isChunkReady(final byte[] reply) {
         if (templateId(reply) != KeepAliveReplyDecoder.TEMPLATE_ID) {
             return false;
         }

@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The simulated server's durable state, which survives a crash: every log entry, and the newest snapshots. */
-final class Journal {
+public final class Journal {
     private static final int KEPT_SNAPSHOTS = 2;
 
     /** The engine's state after the first {@code entries} log entries. */
@@ -23,7 +23,7 @@ final class Journal {
     private final Limits limits;
     private final int level;
 
-    Journal() {
+    public Journal() {
         this(Limits.small(), FeatureLevel.NEWEST);
     }
 
@@ -40,17 +40,17 @@ final class Journal {
         return copy;
     }
 
-    void append(final long position, final long timestampMs, final long sessionId, final DirectBuffer frame) {
+    public void append(final long position, final long timestampMs, final long sessionId, final DirectBuffer frame) {
         entries.add(new LogEntry(position, timestampMs, sessionId, frame));
     }
 
     /** Returns all entries, oldest first. */
-    List<LogEntry> entries() {
+    public List<LogEntry> entries() {
         return entries;
     }
 
     /** Saves a snapshot of the engine, which must have applied all entries. */
-    void snapshot(final Engine engine) {
+    public void snapshot(final Engine engine) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         engine.snapshot((buffer, offset, length) -> {
             final byte[] part = new byte[length];
@@ -64,24 +64,24 @@ final class Journal {
     }
 
     /** Deletes all entries and snapshots. */
-    void clear() {
+    public void clear() {
         entries.clear();
         snapshots.clear();
     }
 
-    int snapshots() {
+    public int snapshots() {
         return snapshots.size();
     }
 
     /** Returns a new engine that has replayed the whole log. */
-    Engine fromZero() {
+    public Engine fromZero() {
         return replay(new Engine(limits, level), 0);
     }
 
     /**
      * Returns a new engine that has loaded a snapshot and replayed the entries after it. Age 0 is the newest snapshot.
      */
-    Engine fromSnapshot(final int age) {
+    public Engine fromSnapshot(final int age) {
         final Snapshot snapshot = snapshots.get(snapshots.size() - 1 - age);
         final Engine engine = new Engine(limits, level);
         engine.load(snapshot.bytes(), 0, snapshot.bytes().capacity());

@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Frames are delayed, lost and duplicated. Sessions are dropped, and their frames in flight are then lost or arrive
  * late.
  */
-final class Network {
+public final class Network {
     private static final int MAX_FRAME_LENGTH = 8 * 1024;
     private static final long NS_PER_MS = 1_000_000;
     private static final long NEVER = Long.MAX_VALUE;
@@ -31,7 +31,7 @@ final class Network {
     private long lastSessionId;
     private long reliableSinceNs = NEVER;
 
-    Network(final World world) {
+    public Network(final World world) {
         this.world = world;
         damage = new ReportDamage(world);
     }
@@ -40,11 +40,11 @@ final class Network {
      * Switches reliable mode on or off. In it, no frame is lost, duplicated, back-pressured or delayed by more than 80
      * ms, except that {@code ReportDamage} still affects space reports.
      */
-    void reliable(final boolean isReliable) {
+    public void reliable(final boolean isReliable) {
         reliableSinceNs = isReliable ? Math.min(reliableSinceNs, world.nowNs()) : NEVER;
     }
 
-    boolean isReliableSince(final long timeNs) {
+    public boolean isReliableSince(final long timeNs) {
         return reliableSinceNs <= timeNs;
     }
 
@@ -52,18 +52,18 @@ final class Network {
         return world.drawFault(kind, perMille) && reliableSinceNs == NEVER;
     }
 
-    Connection open(final Role role, final int owner) {
+    public Connection open(final Role role, final int owner) {
         final Connection connection = new Connection(++lastSessionId, role, owner);
         connections.add(connection);
         return connection;
     }
 
     /** Returns the sessions that the server has not closed, oldest first. */
-    List<Connection> connections() {
+    public List<Connection> connections() {
         return List.copyOf(connections);
     }
 
-    FrameSink sink(final Connection connection) {
+    public FrameSink sink(final Connection connection) {
         return new FrameSink() {
             @Override
             public long offer(final DirectBuffer buffer, final int offset, final int length) {
@@ -99,7 +99,7 @@ final class Network {
         }
     }
 
-    void reply(final Connection connection, final byte[] frame) {
+    public void reply(final Connection connection, final byte[] frame) {
         if (!connection.isCut()) {
             transmit(connection.toClient, frame);
         }
@@ -109,7 +109,7 @@ final class Network {
      * Drops a session on the client's side. Its frames in flight are lost or still arrive, sometimes long after those
      * of the client's next session.
      */
-    void cut(final Connection connection) {
+    public void cut(final Connection connection) {
         if (connection.isCut()) {
             return;
         }
@@ -126,13 +126,13 @@ final class Network {
         }
     }
 
-    void forget(final Connection connection) {
+    public void forget(final Connection connection) {
         connection.close();
         connections.remove(connection);
     }
 
     /** Closes all sessions after a server crash, and restarts the session IDs from 1. */
-    void forgetAll() {
+    public void forgetAll() {
         connections.forEach(Connection::close);
         connections.clear();
         lastSessionId = 0;

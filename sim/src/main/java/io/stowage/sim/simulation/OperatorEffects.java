@@ -19,28 +19,28 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Tracks the operator commands that the engine accepted: counts them in the simulation's fault statistics, and makes
  * the fencing check forget removed chunks and extent managers.
  */
-final class OperatorEffects {
-    static final String CHUNK_REMOVED = "chunk removed";
-    static final String CHUNK_DRAIN_STARTED = "chunk removal begun";
-    static final String CHUNK_MOVED = "chunk moved to a pool";
-    static final String NODE_MOVED = "node moved";
-    static final String MAINTENANCE = "maintenance";
-    static final String ISOLATION = "isolation";
-    static final String DECLARED_LOST = "chunk declared lost";
-    static final String CONFIG_CHANGED = "configuration changed";
-    static final String LICENCE_CHANGED = "licence changed";
-    static final String MEMBERS_MOVED = "member list changed";
-    static final String EM_REMOVED = "extent manager removed";
+public final class OperatorEffects {
+    public static final String CHUNK_REMOVED = "chunk removed";
+    public static final String CHUNK_DRAIN_STARTED = "chunk removal begun";
+    public static final String CHUNK_MOVED = "chunk moved to a pool";
+    public static final String NODE_MOVED = "node moved";
+    public static final String MAINTENANCE = "maintenance";
+    public static final String ISOLATION = "isolation";
+    public static final String DECLARED_LOST = "chunk declared lost";
+    public static final String CONFIG_CHANGED = "configuration changed";
+    public static final String LICENCE_CHANGED = "licence changed";
+    public static final String MEMBERS_MOVED = "member list changed";
+    public static final String EM_REMOVED = "extent manager removed";
 
     private final World world;
     private final FenceCheck fences;
 
-    OperatorEffects(final World world, final FenceCheck fences) {
+    public OperatorEffects(final World world, final FenceCheck fences) {
         this.world = world;
         this.fences = fences;
     }
 
-    void onApplied(final byte[] frame, final byte[] reply) {
+    public void onApplied(final byte[] frame, final byte[] reply) {
         if (!FrameFields.isOk(reply)) {
             return;
         }

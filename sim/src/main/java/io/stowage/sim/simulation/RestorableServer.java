@@ -1,5 +1,7 @@
 package io.stowage.sim.simulation;
 
+import io.stowage.sim.disks.DiskOperator;
+import io.stowage.sim.disks.DiskMistake;
 import io.stowage.codecs.ClusterStartEncoder;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.KeepAliveReplyDecoder;
@@ -30,10 +32,12 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
  * A simulated server that runs the real engine on a journal that can be backed up, restored and lost. It serves
- * {@link DiskSimulation} and {@link SafetySimulation}, and is not compared with the reference model.
+ * {@code DiskSimulation} and {@code SafetySimulation}, and is not compared with the reference model.
  */
-final class RestorableServer implements ScenarioTarget, ReplySink {
-    private static final Limits LIMITS = new Limits(64, 128, 2, 256, SafetySimulation.EMS_MAX, 512, 512, 512);
+public final class RestorableServer implements ScenarioTarget, ReplySink {
+    public static final int EMS_MAX = 6;
+
+private static final Limits LIMITS = new Limits(64, 128, 2, 256, EMS_MAX, 512, 512, 512);
     private static final long HOST = 0;
     private static final long TICK_INTERVAL_NS = 500_000_000;
     private static final long EPOCH_2020_MS = 1_577_836_800_000L;
@@ -62,7 +66,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     private BiConsumer<byte[], byte[]> afterReply = (_, _) -> {};
     private long nextTickNs;
 
-    RestorableServer(
+    public RestorableServer(
             final World world,
             final Network network,
             final DiskMistake mistake,
@@ -76,7 +80,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         startCluster();
     }
 
-    Engine engine() {
+    public Engine engine() {
         return engine;
     }
 
@@ -84,14 +88,14 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
      * Returns each chunk's address and health according to the engine. The result is cached until the next log entry,
      * other than the keepalive of a chunk that is already alive.
      */
-    List<EngineView.AddressRow> addresses() {
+    public List<EngineView.AddressRow> addresses() {
         if (addresses.isEmpty()) {
             addresses = view.addresses();
         }
         return addresses;
     }
 
-    List<EngineView.SpaceRow> space() {
+    public List<EngineView.SpaceRow> space() {
         return view.space();
     }
 
@@ -99,21 +103,21 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
      * Returns the IDs of the removed chunks that the engine must know of. The caller adds to this set; a restore resets
      * it to that of the backup, and a loss of state clears it.
      */
-    Set<Integer> removed() {
+    public Set<Integer> removed() {
         return removed;
     }
 
-    void afterTick(final Runnable action) {
+    public void afterTick(final Runnable action) {
         afterTick = action;
     }
 
     /** Sets the listener that receives each frame from a session together with its reply, whatever the result. */
-    void afterReply(final BiConsumer<byte[], byte[]> action) {
+    public void afterReply(final BiConsumer<byte[], byte[]> action) {
         afterReply = action;
     }
 
     /** Applies a tick if one is due, and processes the frames that have arrived. */
-    void poll() {
+    public void poll() {
         if (world.nowNs() >= nextTickNs) {
             nextTickNs = world.nowNs() + TICK_INTERVAL_NS;
             append(entry(new TickEncoder()));
@@ -130,20 +134,20 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         }
     }
 
-    void snapshot() {
+    public void snapshot() {
         journal.snapshot(engine);
     }
 
-    void backUp() {
+    public void backUp() {
         backups.add(new Backup(journal.copy(), engine.stateHash(), Set.copyOf(removed)));
     }
 
-    boolean hasBackups() {
+    public boolean hasBackups() {
         return !backups.isEmpty();
     }
 
     /** Restarts the server from its own journal, and checks that the state is unchanged. */
-    void restart() {
+    public void restart() {
         open(engine.stateHash());
         closeSessions();
     }
@@ -152,7 +156,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
      * Restarts the server from a random backup, after ten simulated minutes of downtime. The backup may have been
      * restored before, or come from a history that a later restore or state loss discarded.
      */
-    void restore() {
+    public void restore() {
         world.advanceMs(OUTAGE_MS);
         final Backup copy = backups.get(world.below(backups.size()));
         journal = copy.journal.copy();
@@ -169,7 +173,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
      * Discards the journal but not the backups, and starts the server with an empty state after ten simulated minutes
      * of downtime.
      */
-    void loseState() {
+    public void loseState() {
         world.advanceMs(OUTAGE_MS);
         journal.clear();
         removed.clear();
@@ -183,7 +187,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
     }
 
     /** Checks S6: replaying the whole log gives the current state, and so does a snapshot plus the rest of the log. */
-    void checkReplay() {
+    public void checkReplay() {
         final long hash = engine.stateHash();
         open(hash, true);
         if (journal.snapshots() > 0) {
@@ -215,12 +219,12 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
 
     @Override
     public long clusterHigh() {
-        return SimulatedServer.CLUSTER_HIGH;
+        return World.CLUSTER_HIGH;
     }
 
     @Override
     public long clusterLow() {
-        return SimulatedServer.CLUSTER_LOW;
+        return World.CLUSTER_LOW;
     }
 
     @Override
@@ -264,7 +268,7 @@ final class RestorableServer implements ScenarioTarget, ReplySink {
         }
     }
 
-    static int chunkOfKeepAlive(final byte[] frame) {
+    public static int chunkOfKeepAlive(final byte[] frame) {
         return (int) new KeepAliveDecoder()
                 .wrapAndApplyHeader(new UnsafeBuffer(frame), 0, new MessageHeaderDecoder())
                 .chunk();

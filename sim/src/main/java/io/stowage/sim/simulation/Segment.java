@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One segment of an extent, shared by an extent manager's table and a chunk's disk. Segments are compared by identity.
  */
-final class Segment {
-    final int chunk;
+public final class Segment {
+    public final int chunk;
     private final int width;
-    final long bytes;
+    public final long bytes;
     private final @Nullable Segment source;
     private int spaceClass;
     private long version;
@@ -25,7 +25,7 @@ final class Segment {
     private boolean isCounted;
     private List<Integer> readFrom = List.of();
 
-    Segment(final int chunk, final int spaceClass, final int width, final long bytes, final long version) {
+    public Segment(final int chunk, final int spaceClass, final int width, final long bytes, final long version) {
         this(chunk, spaceClass, width, bytes, version, null);
     }
 
@@ -50,7 +50,7 @@ final class Segment {
      *
      * @param version the space report version under which it was reserved.
      */
-    static Segment destination(final int chunk, final int spaceClass, final long version, final Segment source) {
+    public static Segment destination(final int chunk, final int spaceClass, final long version, final Segment source) {
         return new Segment(chunk, spaceClass, source.width, source.bytes, version, source);
     }
 
@@ -61,7 +61,7 @@ final class Segment {
      * @param number the engine's ID for the copy.
      * @param sources the chunks that it reads from.
      */
-    Segment startCopy(final long number, final List<Integer> sources) {
+    public Segment startCopy(final long number, final List<Integer> sources) {
         reposition = number;
         isCounted = true;
         readFrom = sources;
@@ -72,7 +72,7 @@ final class Segment {
      * Returns the engine's ID for the running copy into this segment, or 0 if there is none or the engine no longer
      * tracks it.
      */
-    long reposition() {
+    public long reposition() {
         return isCounted ? number() : 0;
     }
 
@@ -80,15 +80,15 @@ final class Segment {
      * Returns the engine's ID for the running copy into this segment, even if the engine no longer tracks it; 0 if none
      * is running.
      */
-    long number() {
+    public long number() {
         return isRx ? reposition : 0;
     }
 
-    List<Integer> readFrom() {
+    public List<Integer> readFrom() {
         return readFrom;
     }
 
-    int spaceClass() {
+    public int spaceClass() {
         return spaceClass;
     }
 
@@ -96,23 +96,22 @@ final class Segment {
      * Returns the number of segments that this segment's extent had when it was allocated; 0 for a temporary replica,
      * or if this object only tracks a grant in flight.
      */
-    int width() {
+    public int width() {
         return width;
     }
 
     /** Returns the segment from which this one was or is being copied, or null if it was allocated. */
-    @Nullable
-    Segment source() {
+    public @Nullable Segment source() {
         return source;
     }
 
     /** Returns whether this segment is the destination of a running copy: it holds space, but is not yet readable. */
-    boolean isRx() {
+    public boolean isRx() {
         return isRx;
     }
 
     /** Marks the copy into this segment as complete. */
-    void completeCopy() {
+    public void completeCopy() {
         isRx = false;
         isAltered = true;
     }
@@ -121,7 +120,7 @@ final class Segment {
      * Records that this prefetched segment entered the extent table under the given space report version. Its
      * reservation can no longer be released.
      */
-    void takenFromStock(final long currentVersion) {
+    public void takenFromStock(final long currentVersion) {
         version = currentVersion;
         isAltered = true;
     }
@@ -130,19 +129,19 @@ final class Segment {
      * Returns whether the segment has not been made thin, completed by a copy, or put to use after being prefetched.
      * Ordinary writes do not affect this.
      */
-    boolean isAsReserved() {
+    public boolean isAsReserved() {
         return !isAltered;
     }
 
     /** Changes the segment's provision from thick to thin. */
-    void makeThin() {
+    public void makeThin() {
         isAltered = true;
         wasThick = true;
         spaceClass = SpaceClass.of(SpaceClass.tier(spaceClass), Provision.THIN, SpaceClass.priority(spaceClass));
     }
 
     /** Returns whether the segment was converted from thick to thin. */
-    boolean wasThick() {
+    public boolean wasThick() {
         return wasThick;
     }
 
@@ -150,7 +149,7 @@ final class Segment {
      * Returns the space report version under which the segment was reserved or, if it was prefetched, entered the
      * extent table. Returns 0 if its extent manager has restarted since.
      */
-    long version() {
+    public long version() {
         return version;
     }
 
@@ -166,7 +165,7 @@ final class Segment {
      * Returns whether the engine need not count this segment, because it lost its state or removed the segment's extent
      * manager, and no space report has included the segment since.
      */
-    boolean isForgotten() {
+    public boolean isForgotten() {
         return isForgotten;
     }
 
@@ -174,22 +173,22 @@ final class Segment {
      * Sets whether the engine has discarded its record of the segment. Setting it also exempts a running copy into the
      * segment from the check of concurrency limits; clearing it does not undo that.
      */
-    void forgotten(final boolean value) {
+    public void forgotten(final boolean value) {
         isForgotten = value;
         isCounted &= !value;
     }
 
-    boolean isThin() {
+    public boolean isThin() {
         return SpaceClass.provision(spaceClass) == Provision.THIN;
     }
 
-    RowKey key() {
+    public RowKey key() {
         return new RowKey(
                 chunk, SpaceClass.tier(spaceClass), SpaceClass.provision(spaceClass), SpaceClass.priority(spaceClass));
     }
 
     /** Returns the bytes actually written to this thin segment. */
-    long usedBytes() {
+    public long usedBytes() {
         return usedBytes;
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * A simulated storage daemon that runs the real chunk protocol. Its disk holds thin segments that grow, and measuring
  * their usage takes time.
  */
-final class SimulatedChunk implements ChunkListener {
+public final class SimulatedChunk implements ChunkListener {
     private static final long NS_PER_MS = 1_000_000;
     private static final ChunkSettings SETTINGS =
             new ChunkSettings(400 * NS_PER_MS, 1_500 * NS_PER_MS, 200 * NS_PER_MS);
@@ -77,7 +77,7 @@ final class SimulatedChunk implements ChunkListener {
      * Returns the current chunk ID; 0 before the first registration, and from the restart after a removal until the
      * daemon registers again.
      */
-    int id() {
+    public int id() {
         return id;
     }
 
@@ -95,7 +95,7 @@ final class SimulatedChunk implements ChunkListener {
      * Discards this chunk's sent and accepted usage measurements after the engine has lost them, so that no segment
      * counts as measured.
      */
-    void onForgotten() {
+    public void onForgotten() {
         sent.clear();
         applied = new ThinUsageReading();
     }
@@ -114,25 +114,24 @@ final class SimulatedChunk implements ChunkListener {
         return world.nowNs() + skewNs;
     }
 
-    Disk disk() {
+    public Disk disk() {
         return disk;
     }
 
-    long incarnation() {
+    public long incarnation() {
         return incarnation;
     }
 
-    @Nullable
-    Connection connection() {
+    public @Nullable Connection connection() {
         return connection;
     }
 
     /** Returns the number of keepalive acknowledgements that this daemon has received, across all its restarts. */
-    long acks() {
+    public long acks() {
         return acks;
     }
 
-    void poll() {
+    public void poll() {
         if (isRetired) {
             isRetired = false;
             id = 0;
@@ -155,7 +154,7 @@ final class SimulatedChunk implements ChunkListener {
         protocol.poll(localNs());
     }
 
-    void onFrame(final byte[] frame) {
+    public void onFrame(final byte[] frame) {
         protocol.onFrame(new UnsafeBuffer(frame), 0, frame.length, localNs());
     }
 
@@ -188,7 +187,7 @@ final class SimulatedChunk implements ChunkListener {
      * Makes the usage measurement of an accepted keepalive the one that the engine is expected to know. The sender's
      * start count and the correlation ID identify the keepalive; throws if it is not among those recently sent.
      */
-    void onApplied(final long incarnationOfSender, final long correlationId) {
+    public void onApplied(final long incarnationOfSender, final long correlationId) {
         final ThinUsageReading reading = sent.get(key(incarnationOfSender, correlationId));
         if (reading == null) {
             throw new IllegalStateException("the engine took a keepalive that chunk " + id + " never sent");
@@ -197,12 +196,12 @@ final class SimulatedChunk implements ChunkListener {
     }
 
     /** Returns whether the thin segment is included in the newest measurement of its tier that the engine accepted. */
-    boolean hasMeasured(final Segment segment) {
+    public boolean hasMeasured(final Segment segment) {
         return applied.holds(segment);
     }
 
     /** Returns whether the newest measurement that the engine accepted reports the segment's tier. */
-    boolean measures(final Segment segment) {
+    public boolean measures(final Segment segment) {
         return applied.covers(segment);
     }
 
@@ -210,7 +209,7 @@ final class SimulatedChunk implements ChunkListener {
      * Returns the thin segment's used bytes in the newest measurement of its tier that the engine accepted, or 0 if
      * that does not include it.
      */
-    long measuredBytes(final Segment segment) {
+    public long measuredBytes(final Segment segment) {
         return applied.usedOf(segment);
     }
 
@@ -243,7 +242,7 @@ final class SimulatedChunk implements ChunkListener {
                 SETTINGS,
                 registration,
                 new CommandIdentity(Role.CHUNK, id, incarnation)
-                        .cluster(SimulatedServer.CLUSTER_HIGH, SimulatedServer.CLUSTER_LOW),
+                        .cluster(World.CLUSTER_HIGH, World.CLUSTER_LOW),
                 null,
                 this);
     }

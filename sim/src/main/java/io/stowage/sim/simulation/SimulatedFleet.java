@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Set;
 
 /** The simulated storage daemons, two per node. Finds them by chunk ID, and injects their faults. */
-final class SimulatedFleet {
+public final class SimulatedFleet {
     private static final long GIB = 1L << 30;
 
     private final World world;
     private final List<SimulatedChunk> chunks = new ArrayList<>();
 
-    SimulatedFleet(final World world, final Network network, final int size) {
+    public SimulatedFleet(final World world, final Network network, final int size) {
         this.world = world;
         for (int i = 0; i < size; i++) {
             final int node = i / 2 + 1;
@@ -34,16 +34,16 @@ final class SimulatedFleet {
         }
     }
 
-    List<SimulatedChunk> chunks() {
+    public List<SimulatedChunk> chunks() {
         return chunks;
     }
 
-    SimulatedChunk any() {
+    public SimulatedChunk any() {
         return chunks.get(world.below(chunks.size()));
     }
 
     /** Returns the highest chunk ID among {@code known} and all IDs that the daemons have ever had. */
-    int highestId(final Set<Integer> known) {
+    public int highestId(final Set<Integer> known) {
         int highest = 0;
         for (final int id : known) {
             highest = Math.max(highest, id);
@@ -60,12 +60,12 @@ final class SimulatedFleet {
     }
 
     /** Returns whether some daemon has ever received this chunk ID. */
-    boolean knows(final int id) {
+    public boolean knows(final int id) {
         return chunks.stream().anyMatch(chunk -> chunk.hasOrHadId(id));
     }
 
     /** Returns the daemon that has this chunk ID, or had it before a removal. Throws a violation if there is none. */
-    SimulatedChunk chunk(final int id) {
+    public SimulatedChunk chunk(final int id) {
         for (final SimulatedChunk chunk : chunks) {
             if (chunk.hasOrHadId(id)) {
                 return chunk;
@@ -74,12 +74,12 @@ final class SimulatedFleet {
         throw new InvariantBroken("S5", "chunk " + id + " was granted, but no chunk has this id");
     }
 
-    Disk disk(final int id) {
+    public Disk disk(final int id) {
         return chunk(id).disk();
     }
 
     /** Injects random faults into daemons and disks, each kind with its own probability. */
-    void injectFaults() {
+    public void injectFaults() {
         changeCondition(chunks.get(world.diskRandom.nextInt(chunks.size())).disk(), 3);
         if (world.drawFault("session cut", 10)) {
             any().disconnect(outageMs());
@@ -116,7 +116,7 @@ final class SimulatedFleet {
      * Makes every disconnected daemon reconnect without further delay, and every disk offer its withdrawn tier again.
      * Disk defects and failed capacity remain.
      */
-    void recover() {
+    public void recover() {
         for (final SimulatedChunk chunk : chunks) {
             chunk.disk().withdraw(Tier.PERFORMANCE, false);
             chunk.reconnectNow();

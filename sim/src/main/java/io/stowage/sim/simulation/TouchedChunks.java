@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** The chunks whose accounting or real usage may have changed since they were last checked. */
-final class TouchedChunks {
+public final class TouchedChunks {
     private final TreeSet<Integer> ids = new TreeSet<>();
 
-    void add(final int chunk) {
+    public void add(final int chunk) {
         ids.add(chunk);
     }
 
-    void addAll(final Collection<Integer> chunks) {
+    public void addAll(final Collection<Integer> chunks) {
         ids.addAll(chunks);
     }
 
     /** Returns the chunk IDs in ascending order, and clears the set. */
-    List<Integer> take() {
+    public List<Integer> take() {
         final List<Integer> taken = List.copyOf(ids);
         ids.clear();
         return taken;

@@ -7,15 +7,18 @@ import java.util.SplittableRandom;
  * The state that all parts of a simulation share: virtual time, seeded randomness, and the counters of faults and
  * events.
  */
-final class World {
+public final class World {
+    public static final long CLUSTER_HIGH = 0x5707_0000_0000_4000L;
+    public static final long CLUSTER_LOW = 0x8000_0000_0000_0002L;
+
     /** The log's clock at the start of a simulation: 2026-01-01, in epoch milliseconds. */
     private static final long START_MS = 1_767_225_600_000L;
 
     private static final long NS_PER_MS = 1_000_000;
 
-    final Tally faults = new Tally();
-    final Tally seen = new Tally();
-    final TouchedChunks touched = new TouchedChunks();
+    public final Tally faults = new Tally();
+    public final Tally seen = new Tally();
+    public final TouchedChunks touched = new TouchedChunks();
     private final SplittableRandom random;
 
     /** A separate generator for disk conditions, so that disabling them does not shift the other random draws. */
@@ -27,14 +30,14 @@ final class World {
     private long aheadMs;
     private boolean faultsStopped;
 
-    World(final SimulationOptions options) {
+    public World(final SimulationOptions options) {
         random = new SplittableRandom(options.seed());
         diskRandom = new SplittableRandom(~options.seed());
         mistake = options.mistake();
         without = options.without();
     }
 
-    long nowNs() {
+    public long nowNs() {
         return nowNs;
     }
 
@@ -42,21 +45,21 @@ final class World {
      * Returns the simulated wall-clock time used for log entries, in epoch milliseconds. It may jump; see
      * {@link #setClock}.
      */
-    long timestampMs() {
+    public long timestampMs() {
         return START_MS + aheadMs + nowNs / NS_PER_MS;
     }
 
     /** Steps the log's clock by setting its offset from virtual time. */
-    void setClock(final long newAheadMs) {
+    public void setClock(final long newAheadMs) {
         aheadMs = newAheadMs;
     }
 
-    void advanceMs(final long millis) {
+    public void advanceMs(final long millis) {
         nowNs += millis * NS_PER_MS;
     }
 
     /** Returns true with a probability of {@code perMille} in 1,000. */
-    boolean chance(final int perMille) {
+    public boolean chance(final int perMille) {
         return random.nextInt(1000) < perMille;
     }
 
@@ -64,7 +67,7 @@ final class World {
      * Decides whether a fault occurs, with a probability of {@code perMille} in 1,000, without counting it. Always
      * false if that kind is disabled or faults have been stopped.
      */
-    boolean drawFault(final String kind, final int perMille) {
+    public boolean drawFault(final String kind, final int perMille) {
         return chance(perMille) && !faultsStopped && !without.contains(kind);
     }
 
@@ -72,7 +75,7 @@ final class World {
      * Returns true, and counts one fault of this kind, with a probability of {@code perMille} in 1,000. Always false if
      * the kind is disabled or faults have been stopped.
      */
-    boolean drawAndCountFault(final String kind, final int perMille) {
+    public boolean drawAndCountFault(final String kind, final int perMille) {
         final boolean occurs = drawFault(kind, perMille);
         if (occurs) {
             faults.add(kind);
@@ -81,28 +84,28 @@ final class World {
     }
 
     /** Returns whether a kind of fault is currently enabled. */
-    boolean allows(final String kind) {
+    public boolean allows(final String kind) {
         return !faultsStopped && !without.contains(kind);
     }
 
-    int below(final int bound) {
+    public int below(final int bound) {
         return random.nextInt(bound);
     }
 
-    long between(final long low, final long high) {
+    public long between(final long low, final long high) {
         return random.nextLong(low, high + 1);
     }
 
     /** Stops all random faults, so that the state can converge. */
-    void stopFaults() {
+    public void stopFaults() {
         faultsStopped = true;
     }
 
-    boolean areFaultsStopped() {
+    public boolean areFaultsStopped() {
         return faultsStopped;
     }
 
-    boolean makes(final Mistake one) {
+    public boolean makes(final Mistake one) {
         return mistake == one;
     }
 }

@@ -3,7 +3,7 @@ package io.stowage.sim.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.sim.simulation.SafetySimulation;
+import io.stowage.sim.safety.SafetySimulation;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

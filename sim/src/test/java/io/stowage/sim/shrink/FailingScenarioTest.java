@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.RegisterChunkDecoder;
 import io.stowage.scenario.log.LogEntry;
-import io.stowage.sim.simulation.LogCheck;
-import io.stowage.sim.simulation.Simulation;
+import io.stowage.sim.protocol.LogCheck;
+import io.stowage.sim.protocol.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import java.util.List;
 import java.util.Optional;

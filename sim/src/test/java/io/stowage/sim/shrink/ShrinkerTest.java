@@ -9,7 +9,7 @@ import io.stowage.sim.mutation.Fault;
 import io.stowage.sim.mutation.FaultyRun;
 import io.stowage.sim.mutation.MutationCheck;
 import io.stowage.sim.simulation.Mistake;
-import io.stowage.sim.simulation.Simulation;
+import io.stowage.sim.protocol.Simulation;
 import io.stowage.sim.simulation.SimulationOptions;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

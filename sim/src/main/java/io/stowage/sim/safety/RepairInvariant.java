@@ -1,0 +1,79 @@
+package io.stowage.sim.safety;
+
+import io.stowage.sim.simulation.World;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.codecs.Health;
+import io.stowage.sim.safety.FleetOracle.ChunkFacts;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that repairs complete. S19: an exception from the application never leaves an extent stuck. S22: an extent
+ * that cannot be repaired in its tier goes to another tier that its policy allows.
+ */
+final class RepairInvariant {
+
+    private final World world;
+    private final SafetyFleet fleet;
+    private final List<ExtentApplication> ems;
+
+    RepairInvariant(final World world, final SafetyFleet fleet, final List<ExtentApplication> ems) {
+        this.world = world;
+        this.fleet = fleet;
+        this.ems = ems;
+    }
+
+    /**
+     * Checks that the {@code ExtentKeeper} blocks writes to an extent only while copying a segment, while changing its
+     * tier or layout, or shortly after a failed application call.
+     */
+    void check() {
+        for (final ExtentApplication em : ems) {
+            for (final ExtentRecord extent : em.table().values()) {
+                if (em.keeper.isCopying(extent.id())
+                        && !em.calls().copies.containsKey(extent.id())
+                        && !em.calls().conversions.containsKey(extent.id())
+                        && !em.calls().mayBeInDoubt()) {
+                    throw new InvariantBroken(
+                            "S19", "extent manager " + em.id + " copies nothing, but blocks writes to " + extent);
+                }
+            }
+        }
+    }
+
+    /** Returns a violation for a rebuild or drain that is possible but not yet done, or null if there is none. */
+    @Nullable
+    InvariantBroken unrepaired() {
+        final FleetOracle oracle = fleet.oracle();
+        final List<SpaceRow> space = fleet.queries.space();
+        for (final ExtentApplication em : ems) {
+            for (final ExtentRecord extent : em.table().values()) {
+                final int spare = oracle.spareSegments(extent);
+                for (int i = 0; i < extent.kind().segments() && spare >= 0; i++) {
+                    final ChunkFacts chunk = oracle.chunk(extent.chunk(i));
+                    if (!extent.isStale(i) && chunk.health() != Health.LOST && !chunk.isLeaving()) {
+                        continue;
+                    }
+                    final List<Integer> siblings = extent.siblingsOf(i);
+                    final String what =
+                            "extent manager " + em.id + " does not replace the segment on " + chunk + " of " + extent;
+                    if (FreeChunks.of(extent.kind(), space, oracle).chunks().stream()
+                            .anyMatch(free -> oracle.siblingsInDomain(siblings, free.id(), FleetOracle.NODE) == 0)) {
+                        return new InvariantBroken("S19", what);
+                    }
+                    final ExtentKind other = em.policy(extent.id()).capacity();
+                    if (other != null
+                            && extent.kind().tier() != other.tier()
+                            && other.segments() - other.needed() >= spare
+                            && FreeChunks.of(other, space, oracle).nodes() >= other.segments()) {
+                        world.seen.add("repair needs the other tier");
+                        return new InvariantBroken("S22", what + ", although there is space for " + other);
+                    }
+                }
+            }
+        }
+        return null;
+    }
+}
