@@ -109,11 +109,6 @@ public final class DirectReadLatency {
             return this;
         }
 
-        /** Returns the length of the temporary file. */
-        public long fileBytes() {
-            return fileBytes;
-        }
-
         /**
          * Sets the length of each read. It is raised to the file system's direct I/O alignment if necessary.
          *
@@ -122,11 +117,6 @@ public final class DirectReadLatency {
         public Context blockBytes(final int bytes) {
             blockBytes = bytes;
             return this;
-        }
-
-        /** Returns the requested length of each read. */
-        public int blockBytes() {
-            return blockBytes;
         }
 
         /**
@@ -139,11 +129,6 @@ public final class DirectReadLatency {
             return this;
         }
 
-        /** Returns the maximum number of reads. */
-        public long readLimit() {
-            return readLimit;
-        }
-
         /**
          * Sets the total time limit for writing and reading the file.
          *
@@ -152,11 +137,6 @@ public final class DirectReadLatency {
         public Context durationLimitNs(final long ns) {
             durationLimitNs = ns;
             return this;
-        }
-
-        /** Returns the total time limit for writing and reading the file. */
-        public long durationLimitNs() {
-            return durationLimitNs;
         }
 
         /**
@@ -169,20 +149,10 @@ public final class DirectReadLatency {
             return this;
         }
 
-        /** Returns how long to wait, after the duration limit, for a read or write in progress. */
-        public long answerLimitNs() {
-            return answerLimitNs;
-        }
-
         /** Sets the random seed for the read offsets and the file's contents. */
         public Context seed(final long value) {
             seed = value;
             return this;
-        }
-
-        /** Returns the random seed for the read offsets and the file's contents. */
-        public long seed() {
-            return seed;
         }
 
         /**

@@ -85,16 +85,6 @@ public final class NodeProbe {
         return fileSystems;
     }
 
-    /** Returns the block device probe that {@link #probe} uses. */
-    public BlockDeviceProbe blockDevices() {
-        return blockDevices;
-    }
-
-    /** Returns the network probe that {@link #probe} uses. */
-    public NetworkProbe network() {
-        return network;
-    }
-
     /** Returns the CPU probe that {@link #probe} uses. */
     public CpuProbe cpus() {
         return cpus;

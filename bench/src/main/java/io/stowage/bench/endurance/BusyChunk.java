@@ -39,10 +39,6 @@ final class BusyChunk {
         restart();
     }
 
-    int id() {
-        return sender.id();
-    }
-
     private void restart() {
         sender.restart(Sessions.ofChunk(sender.id(), sender.incarnation() + 1));
         fence = NO_FENCE;

@@ -78,10 +78,6 @@ public final class Initiator {
         return unansweredInitiations >= INITIATIONS_UNTIL_REFUSED && encryption.nowNs() - initiationNs < FALLBACK_NS;
     }
 
-    public InetSocketAddress destination() {
-        return destination;
-    }
-
     /**
      * Sends a datagram, leaving its buffer unchanged, and returns false if the socket did not take it. Without keys it
      * counts as sent and lost, so that one unreachable follower does not hold up the log.

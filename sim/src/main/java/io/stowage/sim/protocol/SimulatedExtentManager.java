@@ -131,14 +131,6 @@ final class SimulatedExtentManager implements ExtentListener {
         stock.forEachCounted(consumer);
     }
 
-    /**
-     * Returns the number of space reports for which this extent manager has received the server's confirmation, across
-     * all its restarts.
-     */
-    long reports() {
-        return reports;
-    }
-
     void requestReport() {
         protocol.reportSpace();
     }

@@ -69,10 +69,6 @@ public final class Disk {
         totalBytes.merge(tier, bytes, Long::sum);
     }
 
-    boolean isEmpty() {
-        return segments.isEmpty();
-    }
-
     void put(final Segment segment) {
         segments.add(segment);
     }

@@ -36,10 +36,6 @@ final class SimTotals {
         return seeds;
     }
 
-    long steps() {
-        return steps;
-    }
-
     long faults() {
         return faults.values().stream().mapToLong(Long::longValue).sum();
     }

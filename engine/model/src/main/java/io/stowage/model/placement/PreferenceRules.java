@@ -28,7 +28,7 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
 
     /**
      * Narrows the feasible chunks by all placement preferences. One of the returned chunks is then chosen by random
-     * sampling and {@link LoadRules load}.
+     * sampling and load.
      */
     public List<Chunk> candidates(final List<Chunk> feasible) {
         if (isRebuiltOnPreferredChunk(feasible)) {

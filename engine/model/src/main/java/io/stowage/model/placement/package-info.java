@@ -8,7 +8,7 @@
  *   <li>{@link io.stowage.model.placement.CriticalHosts#among}: those on hosts that every further extent needs, if any;
  *   <li>{@link io.stowage.model.placement.PreferenceRules#candidates}: the best by free space, preferred zone, spread
  *       and preferred chunk;
- *   <li>{@link io.stowage.model.placement.LoadRules#lighterFirst}: the least loaded of a few candidates, sampled by
+ *   <li>{@code LoadRules}, in the engine's tests: the least loaded of a few candidates, sampled by
  *       capacity and health score.
  * </ol>
  *
