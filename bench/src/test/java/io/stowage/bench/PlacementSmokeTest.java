@@ -37,7 +37,14 @@ class PlacementSmokeTest {
                 .isZero();
         assertThat(report.get("timings"))
                 .extracting(row -> row.get("peer").asString() + row.get("fullPercent"))
-                .containsExactly("stowage0", "stowage-single0", "stowage-choice0", "stowage-ec-8-30", "stowage90", "stowage-single90", "stowage-choice90");
+                .containsExactly(
+                        "stowage0",
+                        "stowage-single0",
+                        "stowage-choice0",
+                        "stowage-ec-8-30",
+                        "stowage90",
+                        "stowage-single90",
+                        "stowage-choice90");
 
         for (final JsonNode row : report.get("timings")) {
             assertThat(row.get("nsPerDecision").asDouble()).isPositive();

@@ -24,7 +24,12 @@ class RebalanceTargetsTest {
         assertThat(program.status()).as(program.err() + program.out()).isZero();
         final JsonNode report = program.json();
         assertThat(report.get("balance")).hasSize(15).allSatisfy(RebalanceTargetsTest::checkBalance);
-        assertThat(report.get("balance").get(0).get("naive").propertyNames()).containsExactly("even split among extent managers", "shares by holdings, rounded down", "threshold of 10 points", "64 extent managers, each alone");
+        assertThat(report.get("balance").get(0).get("naive").propertyNames())
+                .containsExactly(
+                        "even split among extent managers",
+                        "shares by holdings, rounded down",
+                        "threshold of 10 points",
+                        "64 extent managers, each alone");
         assertThat(report.get("ranges"))
                 .hasSize(4)
                 .allSatisfy(each -> assertThat(each.get("inside").asDouble()).isGreaterThanOrEqualTo(0.95));

@@ -30,56 +30,61 @@ import tools.jackson.databind.json.JsonMapper;
  * tests that run the benchmarks.
  */
 class ReleasedBenchmarksTest {
-private static final Path RELEASES = Path.of("src", "test", "resources", "released");
-private static final Map<String, Type> LOAD_REPORTS = Map.of("", LoadReport.class, " --peers", DurableReport.class, " --transports", TransportReport.class);
+    private static final Path RELEASES = Path.of("src", "test", "resources", "released");
+    private static final Map<String, Type> LOAD_REPORTS =
+            Map.of("", LoadReport.class, " --peers", DurableReport.class, " --transports", TransportReport.class);
 
-private final Set<String> facts = new TreeSet<>();
+    private final Set<String> facts = new TreeSet<>();
 
-@Test
-void shouldKeepTheOptionsAndJsonFieldsOfEachRelease() throws IOException, ReflectiveOperationException {
-for (final CommandLine command : new CommandLine(BenchCommand.class).getSubcommands().values()) {
-addCommand(command.getCommandName(), command);
-}
-final String newRelease = System.getenv("NEW_RELEASE");
-if (newRelease != null) {
-Files.write(RELEASES.resolve(newRelease + ".txt"), facts, StandardOpenOption.CREATE_NEW);
-}
+    @Test
+    void shouldKeepTheOptionsAndJsonFieldsOfEachRelease() throws IOException, ReflectiveOperationException {
+        for (final CommandLine command :
+                new CommandLine(BenchCommand.class).getSubcommands().values()) {
+            addCommand(command.getCommandName(), command);
+        }
+        final String newRelease = System.getenv("NEW_RELEASE");
+        if (newRelease != null) {
+            Files.write(RELEASES.resolve(newRelease + ".txt"), facts, StandardOpenOption.CREATE_NEW);
+        }
 
-try (Stream<Path> files = Files.list(RELEASES)) {
-final List<Path> releases = files.toList();
-assertThat(releases).isNotEmpty();
-for (final Path release : releases) {
-assertThat(Files.readAllLines(release).stream().filter(fact -> !facts.contains(fact))).as("removed or changed since %s", release).isEmpty();
-}
-}
-}
+        try (Stream<Path> files = Files.list(RELEASES)) {
+            final List<Path> releases = files.toList();
+            assertThat(releases).isNotEmpty();
+            for (final Path release : releases) {
+                assertThat(Files.readAllLines(release).stream().filter(fact -> !facts.contains(fact)))
+                        .as("removed or changed since %s", release)
+                        .isEmpty();
+            }
+        }
+    }
 
-private void addCommand(final String name, final CommandLine command) throws ReflectiveOperationException {
-for (final OptionSpec option : command.getCommandSpec().options()) {
-for (final String spelling : option.names()) {
-final String prefix = name + ' ' + spelling + ": ";
-facts.add(prefix + (option.arity().max() == 0 ? "alone" : "with a value"));
-if (option.completionCandidates() != null) {
-option.completionCandidates().forEach(value -> facts.add(prefix + "with " + value));
-}
-}
-}
-final Object benchmark = command.getCommand();
-final Type declared = ((ParameterizedType) benchmark.getClass().getGenericSuperclass()).getActualTypeArguments()[0];
-final Map<String, Type> reports = benchmark instanceof LoadCommand ? LOAD_REPORTS : Map.of("", declared);
-for (final Map.Entry<String, Type> report : reports.entrySet()) {
-final String json = ReportJson.text(ReportsTest.sample(report.getValue()));
-addFields(name + report.getKey() + " --json ", JsonMapper.shared().readTree(json));
-}
-}
+    private void addCommand(final String name, final CommandLine command) throws ReflectiveOperationException {
+        for (final OptionSpec option : command.getCommandSpec().options()) {
+            for (final String spelling : option.names()) {
+                final String prefix = name + ' ' + spelling + ": ";
+                facts.add(prefix + (option.arity().max() == 0 ? "alone" : "with a value"));
+                if (option.completionCandidates() != null) {
+                    option.completionCandidates().forEach(value -> facts.add(prefix + "with " + value));
+                }
+            }
+        }
+        final Object benchmark = command.getCommand();
+        final Type declared =
+                ((ParameterizedType) benchmark.getClass().getGenericSuperclass()).getActualTypeArguments()[0];
+        final Map<String, Type> reports = benchmark instanceof LoadCommand ? LOAD_REPORTS : Map.of("", declared);
+        for (final Map.Entry<String, Type> report : reports.entrySet()) {
+            final String json = ReportJson.text(ReportsTest.sample(report.getValue()));
+            addFields(name + report.getKey() + " --json ", JsonMapper.shared().readTree(json));
+        }
+    }
 
-private void addFields(final String path, final JsonNode node) {
-if (node.isObject()) {
-node.properties().forEach(field -> addFields(path + '.' + field.getKey(), field.getValue()));
-} else if (node.isArray()) {
-node.forEach(element -> addFields(path + "[]", element));
-} else {
-facts.add(path + ": " + node.getNodeType().name().toLowerCase(Locale.ROOT));
-}
-}
+    private void addFields(final String path, final JsonNode node) {
+        if (node.isObject()) {
+            node.properties().forEach(field -> addFields(path + '.' + field.getKey(), field.getValue()));
+        } else if (node.isArray()) {
+            node.forEach(element -> addFields(path + "[]", element));
+        } else {
+            facts.add(path + ": " + node.getNodeType().name().toLowerCase(Locale.ROOT));
+        }
+    }
 }

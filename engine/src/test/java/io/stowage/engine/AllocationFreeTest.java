@@ -1,11 +1,5 @@
 package io.stowage.engine;
 
-import io.stowage.codecs.wire.ReserveForAllocationWriter;
-import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.ReserveForRepositionReplyDecoder;
-import io.stowage.codecs.ReserveForAllocationReplyDecoder;
-import io.stowage.codecs.MessageHeaderDecoder;
-import java.util.Arrays;
 import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +9,13 @@ import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.EndRepositionsEncoder;
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.ReportFindingsEncoder;
 import io.stowage.codecs.RepositionKind;
+import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.TableCheck;
 import io.stowage.codecs.TableState;
@@ -25,11 +23,12 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.local.Sender;
 import java.lang.management.ManagementFactory;
-import java.util.List;
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -37,32 +36,45 @@ import org.junit.jupiter.api.Test;
 class AllocationFreeTest {
     private static final int ROUNDS = 20_000;
 
-private final Results results = new Results();
+    private final Results results = new Results();
 
-/** Counts the replies to reservations in the last run, without allocating. */
-private static final class Results implements ReplySink {
-private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-private final ReserveForAllocationReplyDecoder allocation = new ReserveForAllocationReplyDecoder();
-private final ReserveForRepositionReplyDecoder reposition = new ReserveForRepositionReplyDecoder();
-private final int[] counts = new int[ResultCode.values().length];
+    /** Counts the replies to reservations in the last run, without allocating. */
+    private static final class Results implements ReplySink {
+        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        private final ReserveForAllocationReplyDecoder allocation = new ReserveForAllocationReplyDecoder();
+        private final ReserveForRepositionReplyDecoder reposition = new ReserveForRepositionReplyDecoder();
+        private final int[] counts = new int[ResultCode.values().length];
 
-@Override
-public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-final int template = header.wrap(buffer, offset).templateId();
-if (template == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
-counts[allocation.wrapAndApplyHeader(buffer, offset, header).items().next().result().ordinal()]++;
-} else if (template == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
-counts[reposition.wrapAndApplyHeader(buffer, offset, header).items().next().result().ordinal()]++;
-}
-}
+        @Override
+        public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+            final int template = header.wrap(buffer, offset).templateId();
+            if (template == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
+                counts[
+                        allocation
+                                .wrapAndApplyHeader(buffer, offset, header)
+                                .items()
+                                .next()
+                                .result()
+                                .ordinal()]++;
+            } else if (template == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
+                counts[
+                        reposition
+                                .wrapAndApplyHeader(buffer, offset, header)
+                                .items()
+                                .next()
+                                .result()
+                                .ordinal()]++;
+            }
+        }
 
-@Override
-public void onEvent(final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {}
+        @Override
+        public void onEvent(
+                final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {}
 
-int of(final ResultCode result) {
-return counts[result.ordinal()];
-}
-}
+        int of(final ResultCode result) {
+            return counts[result.ordinal()];
+        }
+    }
 
     @Test
     void shouldGrantAndRefuseReservationsWithoutGarbage() {
@@ -72,21 +84,21 @@ return counts[result.ordinal()];
             }
             fixture.connectEm(1, 1);
             fixture.reserve(1, 1, Provision.THICK, 3, 1);
-final LoggedEngine.Entry small = fixture.log.getLast();
-fixture.setConfig(ConfigKey.EXTENT_BYTES, 1 << 20);
-fixture.send(buffer -> {
-final ReserveForAllocationWriter request = new ReserveForAllocationWriter();
-fixture.header(request.wrap(buffer, 1), Role.EXTENT_MANAGER, 1, 1);
-request.item(0).extents(1).replicas((short) 3).segmentBytes(200 * GIB);
-return request.encodedLength();
-});
-final LoggedEngine.Entry tooLarge = fixture.log.getLast();
-fixture.keepAlive(1, 1, -1, 100 * GIB, 0);
-final LoggedEngine.Entry keepAlive = fixture.log.getLast();
+            final LoggedEngine.Entry small = fixture.log.getLast();
+            fixture.setConfig(ConfigKey.EXTENT_BYTES, 1 << 20);
+            fixture.send(buffer -> {
+                final ReserveForAllocationWriter request = new ReserveForAllocationWriter();
+                fixture.header(request.wrap(buffer, 1), Role.EXTENT_MANAGER, 1, 1);
+                request.item(0).extents(1).replicas((short) 3).segmentBytes(200 * GIB);
+                return request.encodedLength();
+            });
+            final LoggedEngine.Entry tooLarge = fixture.log.getLast();
+            fixture.keepAlive(1, 1, -1, 100 * GIB, 0);
+            final LoggedEngine.Entry keepAlive = fixture.log.getLast();
 
-assertNoGarbage(fixture.engine, keepAlive, small, small, tooLarge);
-assertThat(results.of(ResultCode.OK)).isEqualTo(ROUNDS / 2);
-assertThat(results.of(ResultCode.NO_SPACE)).isEqualTo(ROUNDS / 4);
+            assertNoGarbage(fixture.engine, keepAlive, small, small, tooLarge);
+            assertThat(results.of(ResultCode.OK)).isEqualTo(ROUNDS / 2);
+            assertThat(results.of(ResultCode.NO_SPACE)).isEqualTo(ROUNDS / 4);
         }
     }
 
@@ -134,8 +146,8 @@ assertThat(results.of(ResultCode.NO_SPACE)).isEqualTo(ROUNDS / 4);
 
             // The second rebuild finds no free slot, which covers the waiting path.
             assertNoGarbage(fixture.engine, rebuild, rebuild, end, heartbeat);
-assertThat(results.of(ResultCode.OK)).isEqualTo(ROUNDS / 4);
-assertThat(results.of(ResultCode.NO_SLOT)).isEqualTo(ROUNDS / 4);
+            assertThat(results.of(ResultCode.OK)).isEqualTo(ROUNDS / 4);
+            assertThat(results.of(ResultCode.NO_SLOT)).isEqualTo(ROUNDS / 4);
         }
     }
 
@@ -222,7 +234,7 @@ assertThat(results.of(ResultCode.NO_SLOT)).isEqualTo(ROUNDS / 4);
     }
 
     private void run(final Engine engine, final LoggedEngine.Entry... entries) {
-Arrays.fill(results.counts, 0);
+        Arrays.fill(results.counts, 0);
         for (int i = 0; i < ROUNDS; i++) {
             apply(engine, entries[i % entries.length]);
         }
@@ -231,7 +243,6 @@ Arrays.fill(results.counts, 0);
     private void apply(final Engine engine, final LoggedEngine.Entry entry) {
         final int length = entry.frame().capacity();
         engine.speculate();
-        engine.onEntry(
-                LogPosition.after(engine.position(), length), 1_000_000, 7, entry.frame(), 0, length, results);
+        engine.onEntry(LogPosition.after(engine.position(), length), 1_000_000, 7, entry.frame(), 0, length, results);
     }
 }

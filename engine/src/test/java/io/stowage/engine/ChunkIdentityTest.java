@@ -114,12 +114,16 @@ class ChunkIdentityTest {
 
     @Test
     void shouldGiveAnEmptyReplacementDiskANewId() {
-        assertThat(claim("10.0.0.2", 0, 2)).as("a daemon starts to persist its ID").isEqualTo(1);
+        assertThat(claim("10.0.0.2", 0, 2))
+                .as("a daemon starts to persist its ID")
+                .isEqualTo(1);
         keepAlive(1, 2);
 
         assertThat(claim("10.0.0.2", 0, 3)).isEqualTo(4);
         assertThat(claim("10.0.0.2", 0, 3)).as("the reply was lost").isEqualTo(4);
-        assertThat(claim("10.0.0.2", 0, 4)).as("replaced before its first message").isEqualTo(5);
+        assertThat(claim("10.0.0.2", 0, 4))
+                .as("replaced before its first message")
+                .isEqualTo(5);
         assertThat(fixture.status().lost()).isEqualTo(2);
     }
 
@@ -133,7 +137,9 @@ class ChunkIdentityTest {
         assertThat(fixture.registerChunk("10.0.9.4", PORT, Role.CHUNK, 3, 3)).isEqualTo(ResultCode.CONFLICT);
         simulateRestore(1_000);
         assertThat(keepAlive(5, 2)).as("its disk may be anywhere").isEqualTo(ResultCode.UNKNOWN_CHUNK);
-        assertThat(claim("10.0.9.5", 0, 2)).as("ID 5 may have been assigned since the backup").isEqualTo(1_000);
+        assertThat(claim("10.0.9.5", 0, 2))
+                .as("ID 5 may have been assigned since the backup")
+                .isEqualTo(1_000);
     }
 
     @Test
@@ -229,7 +235,9 @@ class ChunkIdentityTest {
         assertThat(fixture.reason()).isEqualTo(Reason.CHUNK_REMOVED);
 
         assertThat(register("10.0.0.4", 0)).isEqualTo(4);
-        assertThat(register("10.0.0.4", 3)).as("any disk may register at that address").isEqualTo(4);
+        assertThat(register("10.0.0.4", 3))
+                .as("any disk may register at that address")
+                .isEqualTo(4);
     }
 
     @Test

@@ -48,7 +48,9 @@ class RenumberingTest {
     void shouldLetNodesTakeEachOthersAddresses() {
         disconnectAllExcept(3);
 
-        assertThat(registerNode(1, "10.0.0.4", 1)).as("the address of a live chunk").isEqualTo(ResultCode.CONFLICT);
+        assertThat(registerNode(1, "10.0.0.4", 1))
+                .as("the address of a live chunk")
+                .isEqualTo(ResultCode.CONFLICT);
         assertThat(registerNode(1, "10.0.0.3", 1)).isEqualTo(ResultCode.OK);
         fixture.keepAlive(1, 1, -1, CAPACITY_BYTES, 0);
         assertThat(registerNode(2, "10.0.9.2", 2)).isEqualTo(ResultCode.OK);

@@ -33,7 +33,9 @@ class ResidentMemoryTest {
     @BeforeAll
     static void requireSmallPages() throws IOException {
         final Path hugePages = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
-        assumeFalse(Files.exists(hugePages) && Files.readString(hugePages).contains("[always]"), "transparent huge pages are always on");
+        assumeFalse(
+                Files.exists(hugePages) && Files.readString(hugePages).contains("[always]"),
+                "transparent huge pages are always on");
     }
 
     @Test

@@ -128,7 +128,9 @@ class StopLockTest {
         assertThat(fixture.commandReply().expected()).isEqualTo(ALICE);
         assertThat(lock().holder()).isEqualTo("alice");
         assertThat(lock().nodes()).isEqualTo(2);
-        assertThat(checkStop(BOB, StopMode.CHECK, 3)).as("a check needs no lock").isEqualTo(StopAnswer.PENDING);
+        assertThat(checkStop(BOB, StopMode.CHECK, 3))
+                .as("a check needs no lock")
+                .isEqualTo(StopAnswer.PENDING);
         assertThat(checkStop(ALICE, StopMode.HOLD, 1, 2))
                 .as("and disturbs no hold")
                 .isEqualTo(StopAnswer.YES);

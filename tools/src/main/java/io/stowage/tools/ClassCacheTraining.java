@@ -1,15 +1,13 @@
 package io.stowage.tools;
 
-import io.stowage.tools.connect.ConnectOptions;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import io.stowage.tools.cli.ProcessOutput;
-import io.stowage.tools.cli.ExitCode;
 import io.stowage.common.config.Settings;
 import io.stowage.engine.Engine;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.ClusterMember;
+import io.stowage.tools.cli.ExitCode;
+import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.Terminal;
+import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,8 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.jar.JarFile;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Loads the classes of common commands during the launcher's training run, so that they are included in the JVM's class
@@ -39,10 +38,10 @@ import java.util.jar.JarFile;
  * member with TLS.
  */
 final class ClassCacheTraining {
-    
 
     private static final List<List<String>> COMMANDS = List.of(
-            List.of("status"), List.of("status", "--json"),
+            List.of("status"),
+            List.of("status", "--json"),
             List.of("chunk", "list"),
             List.of("node", "list"),
             List.of("health"),
@@ -56,37 +55,36 @@ final class ClassCacheTraining {
     /** Prefixes of the classes that a server needs once clients connect, or as a cluster member. */
     private static final List<String> SERVING = List.of("io/stowage/server/", "io/stowage/engine/");
 
-    
-
     private ClassCacheTraining() {}
 
     /** Takes the training server's command line, or that of a client command, which is not run again. */
-public static void main(final String[] args) {
-ProcessOutput.install();
-System.exit(args[0].equals("serve") ? trainServer(args) : trainClient(connectionOptions(args)));
-}
+    public static void main(final String[] args) {
+        ProcessOutput.install();
+        System.exit(args[0].equals("serve") ? trainServer(args) : trainClient(connectionOptions(args)));
+    }
 
-private static int trainServer(final String... args) {
-final int status = Stowage.run(Terminal.ofProcess(), args);
-if (status == ExitCode.OK) {
-Stowage.run(nullTerminal(), args);
-trainMember(Path.of(args[List.of(args).indexOf("--dir") + 1], "training"));
-load(SERVING, StandaloneServer.class, Engine.class);
-}
-return status;
-}
+    private static int trainServer(final String... args) {
+        final int status = Stowage.run(Terminal.ofProcess(), args);
+        if (status == ExitCode.OK) {
+            Stowage.run(nullTerminal(), args);
+            trainMember(Path.of(args[List.of(args).indexOf("--dir") + 1], "training"));
+            load(SERVING, StandaloneServer.class, Engine.class);
+        }
+        return status;
+    }
 
-private static int trainClient(final List<String> server) {
-for (final List<String> command : COMMANDS) {
-final List<String> line = new ArrayList<>(command);
-line.addAll(server);
-if (Stowage.run(Terminal.ofProcess(), line.toArray(String[]::new)) != ExitCode.OK && command.equals(COMMANDS.getFirst())) {
-return ExitCode.FAILED; // A cache without the classes of a session would stay slow.
-}
-}
-load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
-return ExitCode.OK;
-}
+    private static int trainClient(final List<String> server) {
+        for (final List<String> command : COMMANDS) {
+            final List<String> line = new ArrayList<>(command);
+            line.addAll(server);
+            if (Stowage.run(Terminal.ofProcess(), line.toArray(String[]::new)) != ExitCode.OK
+                    && command.equals(COMMANDS.getFirst())) {
+                return ExitCode.FAILED; // A cache without the classes of a session would stay slow.
+            }
+        }
+        load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
+        return ExitCode.OK;
+    }
 
     /** Starts a member on loopback twice, and sends it a command over TLS each time. */
     private static void trainMember(final Path files) {
@@ -144,20 +142,21 @@ return ExitCode.OK;
 
     /** Returns the options in {@code args} that select the server. */
     static List<String> connectionOptions(final String... args) {
-        final Map<String, OptionSpec> options = CommandSpec.forAnnotatedObject(new ConnectOptions()).optionsMap();
-final List<String> found = new ArrayList<>();
-for (int i = 0; i < args.length; i++) {
-// The value may be attached, as in --dir=DIR and -dDIR.
-final String name = args[i].replaceFirst("(?s)^(--[^=]+|-.).*", "$1");
-final OptionSpec option = options.get(name);
-if (option != null || name.equals("-D")) {
-found.add(args[i]);
-if (name.equals(args[i]) && (option == null || option.arity().max() > 0) && i + 1 < args.length) {
-found.add(args[++i]);
-}
-}
-}
-return found;
+        final Map<String, OptionSpec> options =
+                CommandSpec.forAnnotatedObject(new ConnectOptions()).optionsMap();
+        final List<String> found = new ArrayList<>();
+        for (int i = 0; i < args.length; i++) {
+            // The value may be attached, as in --dir=DIR and -dDIR.
+            final String name = args[i].replaceFirst("(?s)^(--[^=]+|-.).*", "$1");
+            final OptionSpec option = options.get(name);
+            if (option != null || name.equals("-D")) {
+                found.add(args[i]);
+                if (name.equals(args[i]) && (option == null || option.arity().max() > 0) && i + 1 < args.length) {
+                    found.add(args[++i]);
+                }
+            }
+        }
+        return found;
     }
 
     private static Terminal nullTerminal() {

@@ -40,57 +40,79 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /** The registry of top-level commands, grouped by task. */
 final class Commands {
     private static final String COMPLETION = "completion";
-    
 
     private record Entry(String name, Supplier<Object> factory, String summary) {}
 
-private record Group(String title, List<Entry> entries) {}
+    private record Group(String title, List<Entry> entries) {}
 
-private static final List<Group> GROUPS = List.of(new Group("Run Stowage", List.of(new Entry("up", Up::new, "Run a server and an agent on this machine; start here"),
-new Entry("init", Init::new, "Prepare data directories, secrets and certificates"),
-new Entry("serve", Serve::new, "Run a server or a cluster member"),
-new Entry("agent", Agent::new, "Run the agent of a storage node"),
-new Entry("demo", Demo::new, "Run a generated fleet against a temporary server"))),
-new Group("Monitor", List.of(new Entry("status", Status::new, "Show health and free space"),
-new Entry("health", HealthCommand::new, "List problems and how to fix them"),
-new Entry("top", Top::new, "Show a live view, worst first"),
-new Entry("load", LoadCommand::new, "Show IOPS and bandwidth"),
-new Entry("recover", RecoverCommand::new, "Show the progress of rebuilds"),
-new Entry("ready", ReadyCommand::new, "Check that the local server is ready"),
-new Entry("errors", ErrorsCommand::new, "List a server's errors"),
-new Entry("audit", AuditCommand::new, "List who changed what"))),
-new Group("Manage storage", List.of(new Entry("node", NodeCommand::new, "Register, drain, stop and remove nodes"),
-new Entry("chunk", ChunkCommand::new, "Register, drain, replace and remove chunks (disks)"),
-new Entry("topology", TopologyCommand::new, "Show zones, racks and nodes"),
-new Entry("pool", PoolCommand::new, "List, create and remove storage pools"),
-new Entry("rebalance", RebalanceCommand::new, "Preview, pause and schedule rebalancing"),
-new Entry("em", EmCommand::new, "Manage extent managers"),
-new Entry("plan", Plan::new, "Model growth, drains and failures"),
-new Entry("probe", Probe::new, "Show this machine's hardware and disk health"))),
-new Group("Allocate space", List.of(new Entry("alloc", Alloc::new, "Reserve space for new extents"),
-new Entry("free", Free::new, "Release reserved space"),
-new Entry("explain", Explain::new, "Explain a placement or a refusal"))),
-new Group("Administer", List.of(new Entry("cluster", ClusterCommand::new, "Manage members, backups and restores"),
-new Entry("config", ConfigCommand::new, "Show and change settings"),
-new Entry("client", ClientGroup::new, "Issue and revoke client credentials"),
-new Entry("capability", CapabilityCommand::new, "List, hold and release client capabilities"),
-new Entry("licence", LicenceCommand::new, "Show and set the licence's limits"),
-new Entry("snapshot", Snapshot::new, "Save the state, to shorten the next start"),
-new Entry("export", Export::new, "Export the cluster's inventory as JSON lines"),
-new Entry("import", Import::new, "Create a data directory from an export"),
-new Entry("completion", Stowage.Completion::new, "Print a completion script for bash and zsh"))),
-new Group("Debug and test", List.of(new Entry("journal", JournalCommand::new, "Verify, inspect and replay journals"),
-new Entry("scenario", ScenarioCommand::new, "Run a file of commands and expectations"),
-new Entry("sim", Sim::new, "Simulate a cluster under faults"))));
+    private static final List<Group> GROUPS = List.of(
+            new Group(
+                    "Run Stowage",
+                    List.of(
+                            new Entry("up", Up::new, "Run a server and an agent on this machine; start here"),
+                            new Entry("init", Init::new, "Prepare data directories, secrets and certificates"),
+                            new Entry("serve", Serve::new, "Run a server or a cluster member"),
+                            new Entry("agent", Agent::new, "Run the agent of a storage node"),
+                            new Entry("demo", Demo::new, "Run a generated fleet against a temporary server"))),
+            new Group(
+                    "Monitor",
+                    List.of(
+                            new Entry("status", Status::new, "Show health and free space"),
+                            new Entry("health", HealthCommand::new, "List problems and how to fix them"),
+                            new Entry("top", Top::new, "Show a live view, worst first"),
+                            new Entry("load", LoadCommand::new, "Show IOPS and bandwidth"),
+                            new Entry("recover", RecoverCommand::new, "Show the progress of rebuilds"),
+                            new Entry("ready", ReadyCommand::new, "Check that the local server is ready"),
+                            new Entry("errors", ErrorsCommand::new, "List a server's errors"),
+                            new Entry("audit", AuditCommand::new, "List who changed what"))),
+            new Group(
+                    "Manage storage",
+                    List.of(
+                            new Entry("node", NodeCommand::new, "Register, drain, stop and remove nodes"),
+                            new Entry("chunk", ChunkCommand::new, "Register, drain, replace and remove chunks (disks)"),
+                            new Entry("topology", TopologyCommand::new, "Show zones, racks and nodes"),
+                            new Entry("pool", PoolCommand::new, "List, create and remove storage pools"),
+                            new Entry("rebalance", RebalanceCommand::new, "Preview, pause and schedule rebalancing"),
+                            new Entry("em", EmCommand::new, "Manage extent managers"),
+                            new Entry("plan", Plan::new, "Model growth, drains and failures"),
+                            new Entry("probe", Probe::new, "Show this machine's hardware and disk health"))),
+            new Group(
+                    "Allocate space",
+                    List.of(
+                            new Entry("alloc", Alloc::new, "Reserve space for new extents"),
+                            new Entry("free", Free::new, "Release reserved space"),
+                            new Entry("explain", Explain::new, "Explain a placement or a refusal"))),
+            new Group(
+                    "Administer",
+                    List.of(
+                            new Entry("cluster", ClusterCommand::new, "Manage members, backups and restores"),
+                            new Entry("config", ConfigCommand::new, "Show and change settings"),
+                            new Entry("client", ClientGroup::new, "Issue and revoke client credentials"),
+                            new Entry(
+                                    "capability", CapabilityCommand::new, "List, hold and release client capabilities"),
+                            new Entry("licence", LicenceCommand::new, "Show and set the licence's limits"),
+                            new Entry("snapshot", Snapshot::new, "Save the state, to shorten the next start"),
+                            new Entry("export", Export::new, "Export the cluster's inventory as JSON lines"),
+                            new Entry("import", Import::new, "Create a data directory from an export"),
+                            new Entry(
+                                    "completion",
+                                    Stowage.Completion::new,
+                                    "Print a completion script for bash and zsh"))),
+            new Group(
+                    "Debug and test",
+                    List.of(
+                            new Entry("journal", JournalCommand::new, "Verify, inspect and replay journals"),
+                            new Entry("scenario", ScenarioCommand::new, "Run a file of commands and expectations"),
+                            new Entry("sim", Sim::new, "Simulate a cluster under faults"))));
 
-private static final List<Entry> ALL = GROUPS.stream().flatMap(group -> group.entries.stream()).toList();
+    private static final List<Entry> ALL =
+            GROUPS.stream().flatMap(group -> group.entries.stream()).toList();
 
     /** The default subcommand of each command group that has one. */
     private static final Map<String, String> DEFAULT_SUBCOMMANDS =
@@ -119,17 +141,17 @@ private static final List<Entry> ALL = GROUPS.stream().flatMap(group -> group.en
     }
 
     /** Returns the command list of {@code stowage --help}. */
-static String overview() {
-final StringBuilder text = new StringBuilder();
-for (final Group group : GROUPS) {
-text.append('\n').append(group.title).append(":\n");
-group.entries.forEach(each -> text.append("  %-12s%s\n".formatted(each.name, each.summary)));
-}
-return text + "\n'stowage COMMAND --help' describes a command.\n"
-+ "In a source checkout, './stowage bench' runs the benchmarks.\n";
-}
+    static String overview() {
+        final StringBuilder text = new StringBuilder();
+        for (final Group group : GROUPS) {
+            text.append('\n').append(group.title).append(":\n");
+            group.entries.forEach(each -> text.append("  %-12s%s\n".formatted(each.name, each.summary)));
+        }
+        return text + "\n'stowage COMMAND --help' describes a command.\n"
+                + "In a source checkout, './stowage bench' runs the benchmarks.\n";
+    }
 
-static void addTo(final CommandLine root) {
+    static void addTo(final CommandLine root) {
         ALL.forEach(each -> root.addSubcommand(each.name, each.factory.get()));
     }
 
@@ -140,8 +162,8 @@ static void addTo(final CommandLine root) {
      */
     static void addTo(final CommandLine root, final String... args) {
         if (args.length == 1 && HELP_OPTIONS.contains(args[0])) {
-// The usage line mentions COMMAND only if there is one.
-root.addSubcommand(COMPLETION, new Stowage.Completion());
+            // The usage line mentions COMMAND only if there is one.
+            root.addSubcommand(COMPLETION, new Stowage.Completion());
             return;
         }
         // A root option's value that equals a command name is mistaken for the command here; parsing detects that
@@ -152,7 +174,6 @@ root.addSubcommand(COMPLETION, new Stowage.Completion());
                 .flatMap(word ->
                         ALL.stream().filter(each -> each.name.equals(word)).findFirst())
                 .filter(each -> !each.name.equals(COMPLETION));
-        named.ifPresentOrElse(
-                each -> root.addSubcommand(each.name, each.factory.get()), () -> addTo(root));
+        named.ifPresentOrElse(each -> root.addSubcommand(each.name, each.factory.get()), () -> addTo(root));
     }
 }

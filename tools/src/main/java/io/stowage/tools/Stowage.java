@@ -1,6 +1,5 @@
 package io.stowage.tools;
 
-import picocli.CommandLine.Model.UsageMessageSpec;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.ProcessOutput;
@@ -14,6 +13,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
@@ -101,8 +101,8 @@ public final class Stowage implements Runnable, Invocation {
             CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         }
         OptionConverters.addTo(line);
-line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> Commands.overview());
+        line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> Commands.overview());
         final Errors errors = new Errors(terminal);
         return line.setOut(terminal.out())
                 .setErr(terminal.err())

@@ -220,22 +220,26 @@ class UsageTest {
     }
 
     @Test
-void shouldListEachCommandOnOneLineUnderItsTask() {
-final String help = Cli.run("--help").text();
+    void shouldListEachCommandOnOneLineUnderItsTask() {
+        final String help = Cli.run("--help").text();
 
-assertThat(help).startsWith("Usage: stowage [OPTIONS] COMMAND").contains("\nMonitor:\n  status ", "stowage bench");
-assertThat(Stowage.commandLine(NULL_TERMINAL).getSubcommands().keySet()).allSatisfy(name -> assertThat(help).containsPattern("\n  " + name + " .{10,66}\n"));
-assertThat(Cli.run("pool", "--help").text()).contains("Commands:").doesNotContain("Monitor:");
-}
+        assertThat(help)
+                .startsWith("Usage: stowage [OPTIONS] COMMAND")
+                .contains("\nMonitor:\n  status ", "stowage bench");
+        assertThat(Stowage.commandLine(NULL_TERMINAL).getSubcommands().keySet())
+                .allSatisfy(name -> assertThat(help).containsPattern("\n  " + name + " .{10,66}\n"));
+        assertThat(Cli.run("pool", "--help").text()).contains("Commands:").doesNotContain("Monitor:");
+    }
 
-@Test
-void shouldTrainTheClassCacheWithOnlyTheConnectionOptions() {
-final String command = "-D a=b alloc -n 3 -chost:1 --tls --thick --tls-ca ca.pem --dir=x --pool p -Dc=d";
+    @Test
+    void shouldTrainTheClassCacheWithOnlyTheConnectionOptions() {
+        final String command = "-D a=b alloc -n 3 -chost:1 --tls --thick --tls-ca ca.pem --dir=x --pool p -Dc=d";
 
-assertThat(String.join(" ", ClassCacheTraining.connectionOptions(command.split(" ", -1)))).isEqualTo("-D a=b -chost:1 --tls --tls-ca ca.pem --dir=x -Dc=d");
-}
+        assertThat(String.join(" ", ClassCacheTraining.connectionOptions(command.split(" ", -1))))
+                .isEqualTo("-D a=b -chost:1 --tls --tls-ca ca.pem --dir=x -Dc=d");
+    }
 
-@Test
+    @Test
     void shouldFindACommandAfterGlobalOptions() {
         assertThat(Cli.run("--verbose", "status", "--help").text()).startsWith("Usage: stowage status");
         assertThat(Cli.run("-D", "client.connect=ipc", "status", "--help").text())

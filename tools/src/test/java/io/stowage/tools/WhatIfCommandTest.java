@@ -236,8 +236,8 @@ class WhatIfCommandTest {
         final JsonNode same = whatIf("--set", "LOCALITY_LOAD_PPM=70%");
 
         // Whichever chunk holds the thin segment, it finally counts with the bytes written to it.
-assertThat(allocated(same.get("asItWas"))).isEqualTo(64L << 20);
-assertThat(allocated(same.get("whatIf"))).isEqualTo(64L << 20);
+        assertThat(allocated(same.get("asItWas"))).isEqualTo(64L << 20);
+        assertThat(allocated(same.get("whatIf"))).isEqualTo(64L << 20);
     }
 
     @Test

@@ -148,7 +148,8 @@ public final class PlacementBenchmark {
         final List<TimedPolicy> all = new ArrayList<>();
         for (final RequestShape shape : List.of(
                 RequestShape.named(RequestShape.BATCHED),
-                RequestShape.named(RequestShape.SINGLE), RequestShape.named(RequestShape.CHOICE),
+                RequestShape.named(RequestShape.SINGLE),
+                RequestShape.named(RequestShape.CHOICE),
                 RequestShape.named(RequestShape.CODED))) {
             if (shape.segments() <= chunksWithSpace) {
                 all.add(ours.policy(shape.name()));

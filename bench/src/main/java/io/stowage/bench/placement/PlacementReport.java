@@ -89,7 +89,7 @@ public record PlacementReport(
         targets.forEach(out::target);
         out.note("Times are medians of batches. Stowage's include reservation, accounting and reply.");
         out.note("'stowage' places 64 extents per request, and 'stowage-single' one.");
-out.note("'stowage-choice' only chooses the chunks, as the peers do.");
+        out.note("'stowage-choice' only chooses the chunks, as the peers do.");
         out.note("Unequal sites have 4 to 16 nodes whose sizes differ up to fourfold, for 2 or 3 replicas or EC 4+2.");
         out.note("They are filled until the first refusal, without and with rebuild headroom. Then each node fails.");
         out.note("The 'rule' rows are models of other systems. Their rebuilds may fill a node completely.");

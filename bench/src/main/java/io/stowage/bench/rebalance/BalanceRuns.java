@@ -1,12 +1,12 @@
 package io.stowage.bench.rebalance;
 
-import java.util.LinkedHashMap;
 import io.stowage.bench.rebalance.BalanceScenario.Pace;
 import io.stowage.bench.rebalance.BalanceScenario.Trait;
 import io.stowage.bench.rebalance.RebalanceReport.Balance;
 import io.stowage.bench.rebalance.Shape.Change;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,11 +67,11 @@ final class BalanceRuns {
 
     private Balance run(final BalanceScenario scenario, final boolean hasRivals) {
         final Map<String, BalanceOutcome> naive = new LinkedHashMap<>();
-if (hasRivals) {
-for (final SimpleRuleRun.Rule rule : SimpleRuleRun.Rule.values()) {
-naive.put(rule.title, new SimpleRuleRun(scenario, rule, seed).run());
-}
-}
+        if (hasRivals) {
+            for (final SimpleRuleRun.Rule rule : SimpleRuleRun.Rule.values()) {
+                naive.put(rule.title, new SimpleRuleRun(scenario, rule, seed).run());
+            }
+        }
         try (ModelCluster cluster = new ModelCluster(scenario, seed)) {
             final long startMs = cluster.clock.nowMs();
             int periods = 0;

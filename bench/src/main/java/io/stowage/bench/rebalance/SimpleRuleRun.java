@@ -1,7 +1,7 @@
 package io.stowage.bench.rebalance;
 
-import java.util.Arrays;
 import io.stowage.bench.rebalance.Extent.Segment;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -13,39 +13,41 @@ import org.jspecify.annotations.Nullable;
  * stay in different racks.
  */
 final class SimpleRuleRun {
-/** The rules. Their titles are keys in the JSON report. */
-enum Rule {
-EVEN_SPLIT("even split among extent managers"),
-ROUNDED_DOWN("shares by holdings, rounded down"),
-/** As in HDFS and Ozone. */
-THRESHOLD("threshold of 10 points"),
-UNCOORDINATED("64 extent managers, each alone");
+    /** The rules. Their titles are keys in the JSON report. */
+    enum Rule {
+        EVEN_SPLIT("even split among extent managers"),
+        ROUNDED_DOWN("shares by holdings, rounded down"),
+        /** As in HDFS and Ozone. */
+        THRESHOLD("threshold of 10 points"),
+        UNCOORDINATED("64 extent managers, each alone");
 
-final String title;
+        final String title;
 
-Rule(final String title) {
-this.title = title;
-}
-}
+        Rule(final String title) {
+            this.title = title;
+        }
+    }
 
-private static final int UNCOORDINATED_MANAGERS = 64;
+    private static final int UNCOORDINATED_MANAGERS = 64;
 
-/** An uncoordinated manager makes one move per period for this many chunks. */
-private static final int CHUNKS_PER_MOVE = 15;
+    /** An uncoordinated manager makes one move per period for this many chunks. */
+    private static final int CHUNKS_PER_MOVE = 15;
 
     private static final double EVEN_WITHIN = 0.01;
     private static final double THRESHOLD = 0.1;
 
     private final Rule rule;
-private final GroundTruth truth;
+    private final GroundTruth truth;
     private final int managers;
     private final SplittableRandom random;
     private final double[] targets;
 
     SimpleRuleRun(final BalanceScenario scenario, final Rule rule, final long seed) {
-this.rule = rule;
-managers = rule == Rule.UNCOORDINATED ? UNCOORDINATED_MANAGERS : scenario.extentManagers();
-truth = new GroundTruth(new BalanceScenario(scenario.name(), scenario.shape(), managers, scenario.pace(), scenario.traits()), seed);
+        this.rule = rule;
+        managers = rule == Rule.UNCOORDINATED ? UNCOORDINATED_MANAGERS : scenario.extentManagers();
+        truth = new GroundTruth(
+                new BalanceScenario(scenario.name(), scenario.shape(), managers, scenario.pace(), scenario.traits()),
+                seed);
         random = new SplittableRandom(seed);
         targets = truth.targets();
     }
@@ -55,12 +57,13 @@ truth = new GroundTruth(new BalanceScenario(scenario.name(), scenario.shape(), m
         int lastWithMoves = 0;
         for (int period = 1; period <= BalanceOutcome.MAX_PERIODS && !isEven(); period++) {
             final long before = truth.movedBytes;
-            final long[] loads = truth.chunks.stream().mapToLong(each -> each.storedBytes).toArray();
-switch (rule) {
-case EVEN_SPLIT, ROUNDED_DOWN -> split(loads);
-case THRESHOLD -> threshold(loads);
-case UNCOORDINATED -> uncoordinated(loads);
-}
+            final long[] loads =
+                    truth.chunks.stream().mapToLong(each -> each.storedBytes).toArray();
+            switch (rule) {
+                case EVEN_SPLIT, ROUNDED_DOWN -> split(loads);
+                case THRESHOLD -> threshold(loads);
+                case UNCOORDINATED -> uncoordinated(loads);
+            }
             lastWithMoves = truth.movedBytes > before ? period : lastWithMoves;
         }
         return BalanceOutcome.of(truth, lowerBoundBytes, lastWithMoves);
@@ -77,7 +80,7 @@ case UNCOORDINATED -> uncoordinated(loads);
      * utilisation is over 10 percentage points from the mean. Stops early if none of that chunk's segments can move.
      */
     private void threshold(final long[] loads) {
-final double mean = (double) Arrays.stream(loads).sum()
+        final double mean = (double) Arrays.stream(loads).sum()
                 / (double) truth.staying().mapToLong(each -> each.capacityBytes).sum();
         boolean hasMoved = true;
         while (hasMoved
@@ -96,36 +99,42 @@ final double mean = (double) Arrays.stream(loads).sum()
     }
 
     /** Divides each chunk's excess over its target among the extent managers. */
-private void split(final long[] loads) {
-for (final BalancedChunk chunk : truth.chunks) {
-final long excess = (long) (((double) chunk.storedBytes - targets[chunk.index]) / Shape.EXTENT_BYTES);
-final int held = chunk.segments;
-final int first = random.nextInt(managers);
-for (int i = 0; i < managers && excess > 0; i++) {
-final int owner = (first + i) % managers;
-long share = rule == Rule.EVEN_SPLIT ? Math.ceilDiv(excess - i, managers) : excess * truth.held(owner, chunk).size() / held;
-while (share > 0 && moveOne(owner, chunk, loads)) {
-share--;
-}
-}
-}
-}
+    private void split(final long[] loads) {
+        for (final BalancedChunk chunk : truth.chunks) {
+            final long excess = (long) (((double) chunk.storedBytes - targets[chunk.index]) / Shape.EXTENT_BYTES);
+            final int held = chunk.segments;
+            final int first = random.nextInt(managers);
+            for (int i = 0; i < managers && excess > 0; i++) {
+                final int owner = (first + i) % managers;
+                long share = rule == Rule.EVEN_SPLIT
+                        ? Math.ceilDiv(excess - i, managers)
+                        : excess * truth.held(owner, chunk).size() / held;
+                while (share > 0 && moveOne(owner, chunk, loads)) {
+                    share--;
+                }
+            }
+        }
+    }
 
-/** Each extent manager knows only the loads at the start of the period, and its own moves. */
-private void uncoordinated(final long[] initialLoads) {
-final List<BalancedChunk> fullestFirst = truth.chunks.stream().sorted(Comparator.comparingDouble(each -> each.isDraining ? -2 : -each.fill())).toList();
-for (int owner = 0; owner < managers; owner++) {
-final long[] loads = initialLoads.clone();
-int left = loads.length / CHUNKS_PER_MOVE;
-for (final BalancedChunk chunk : fullestFirst) {
-while (left > 0 && (double) loads[chunk.index] > targets[chunk.index] * (1 + EVEN_WITHIN) && moveOne(owner, chunk, loads)) {
-left--;
-}
-}
-}
-}
+    /** Each extent manager knows only the loads at the start of the period, and its own moves. */
+    private void uncoordinated(final long[] initialLoads) {
+        final List<BalancedChunk> fullestFirst = truth.chunks.stream()
+                .sorted(Comparator.comparingDouble(each -> each.isDraining ? -2 : -each.fill()))
+                .toList();
+        for (int owner = 0; owner < managers; owner++) {
+            final long[] loads = initialLoads.clone();
+            int left = loads.length / CHUNKS_PER_MOVE;
+            for (final BalancedChunk chunk : fullestFirst) {
+                while (left > 0
+                        && (double) loads[chunk.index] > targets[chunk.index] * (1 + EVEN_WITHIN)
+                        && moveOne(owner, chunk, loads)) {
+                    left--;
+                }
+            }
+        }
+    }
 
-/**
+    /**
      * Moves one segment of extent manager {@code owner} from {@code source} to the emptiest eligible chunk. Returns
      * false if none can move. Uses and updates {@code loads}, the mover's view of the bytes on each chunk.
      */
@@ -137,8 +146,8 @@ left--;
             final BalancedChunk destination = emptiestFor(segment, loads);
             if (destination != null) {
                 loads[source.index] -= segment.extent.storedBytes;
-loads[destination.index] += segment.extent.storedBytes;
-truth.move(segment, destination);
+                loads[destination.index] += segment.extent.storedBytes;
+                truth.move(segment, destination);
                 return true;
             }
         }

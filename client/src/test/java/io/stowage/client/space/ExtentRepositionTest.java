@@ -226,7 +226,9 @@ class ExtentRepositionTest {
         final long refused = em.recover(THICK);
         em.deliver(em.server.command(refused, ResultCode.NOT_READY, Reason.NONE, 2, 1));
         assertThat(em.listener.take()).containsExactly("refused NOT_READY");
-        assertThat(em.protocol.isReporting()).as("this manager's report is in effect").isFalse();
+        assertThat(em.protocol.isReporting())
+                .as("this manager's report is in effect")
+                .isFalse();
     }
 
     @Test

@@ -18,7 +18,9 @@ class SpeculationTest {
     @Test
     void shouldSpeculateOncePerReservationWithoutChangingState() {
         try (PlacementFixture fixture = threeZones()) {
-            assertThat(fixture.engine.speculate()).as("before the first request").isFalse();
+            assertThat(fixture.engine.speculate())
+                    .as("before the first request")
+                    .isFalse();
             fixture.reserve(THREE);
             final long hash = fixture.engine.stateHash();
 

@@ -1,6 +1,5 @@
 package io.stowage.api;
 
-import org.junit.jupiter.api.Tag;
 import static io.stowage.api.HttpsTestServer.await;
 import static io.stowage.api.RawHttpsClient.head;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -48,6 +47,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;

@@ -1,6 +1,5 @@
 package io.stowage.server.cluster;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.SessionContext;
@@ -9,6 +8,7 @@ import io.stowage.server.PartitionableDriver;
 import io.stowage.server.session.Secrets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

@@ -46,7 +46,8 @@ class ClusterUpgradeTest {
                 cluster.start(id, cluster.context(id).upgradePolicy(id == 1 ? UpgradePolicy.HOLD : UpgradePolicy.AUTO));
             }
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
-                client.awaitUntil(() -> status(client).levelHeldBy() == 0b010, "the holder of the feature level is not reported");
+                client.awaitUntil(
+                        () -> status(client).levelHeldBy() == 0b010, "the holder of the feature level is not reported");
                 assertThat(status(client).level()).isEqualTo(FeatureLevel.V0_1);
 
                 // when

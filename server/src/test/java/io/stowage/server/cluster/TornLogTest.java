@@ -1,6 +1,5 @@
 package io.stowage.server.cluster;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.RegisterNodeReplyDecoder;
@@ -13,6 +12,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,8 +1,8 @@
 package io.stowage.sim.disks;
 
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.Health;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +58,8 @@ final class DiskInvariant {
     void onKeepAlive(final DriveBay bay, final EngineView.AddressRow place) {
         if (!bay.isAt(place)) {
             throw new InvariantBroken(
-                    ID, "the daemon at " + bay + " sends keepalives for a chunk that is registered elsewhere: " + place);
+                    ID,
+                    "the daemon at " + bay + " sends keepalives for a chunk that is registered elsewhere: " + place);
         }
     }
 

@@ -1,17 +1,17 @@
 package io.stowage.sim.disks;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.RestorableServer;
-import io.stowage.sim.simulation.OperatorEffects;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RegisterChunkEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.RegistrationWriter;
 import io.stowage.scenario.ScenarioRunner;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.OperatorEffects;
+import io.stowage.sim.simulation.RestorableServer;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;

@@ -1,15 +1,15 @@
 package io.stowage.sim.disks;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.SimulationResult;
-import io.stowage.sim.simulation.SimulationOptions;
-import io.stowage.sim.simulation.RestorableServer;
-import io.stowage.sim.simulation.Network;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
-import io.stowage.sim.simulation.EngineView;
-import io.stowage.sim.simulation.Connection;
 import io.stowage.codecs.KeepAliveDecoder;
+import io.stowage.sim.simulation.Connection;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.RestorableServer;
+import io.stowage.sim.simulation.SimulationOptions;
+import io.stowage.sim.simulation.SimulationResult;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 
 /**

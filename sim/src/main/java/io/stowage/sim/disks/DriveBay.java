@@ -1,9 +1,5 @@
 package io.stowage.sim.disks;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.Network;
-import io.stowage.sim.simulation.EngineView;
-import io.stowage.sim.simulation.Connection;
 import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.chunk.ChunkProtocol;
@@ -15,6 +11,10 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
+import io.stowage.sim.simulation.Connection;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.World;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -170,8 +170,7 @@ final class DriveBay implements ChunkListener {
         final ChunkProtocol started = new ChunkProtocol(
                 SETTINGS,
                 new ChunkRegistration("m" + machine, ip, "z", "r" + machine, "", port, "", CAPACITY_BYTES, 0),
-                new CommandIdentity(Role.CHUNK, disk.id, incarnation())
-                        .cluster(World.CLUSTER_HIGH, World.CLUSTER_LOW),
+                new CommandIdentity(Role.CHUNK, disk.id, incarnation()).cluster(World.CLUSTER_HIGH, World.CLUSTER_LOW),
                 DriveBay::measure,
                 this);
         if (claimsId) {

@@ -1,7 +1,7 @@
 package io.stowage.sim.disks;
 
-import io.stowage.sim.simulation.World;
 import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

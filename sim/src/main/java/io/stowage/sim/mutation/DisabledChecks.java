@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class DisabledChecks {
     private static final String PROTOCOL = "io.stowage.sim.protocol.";
-private static final String SAFETY = "io.stowage.sim.safety.";
+    private static final String SAFETY = "io.stowage.sim.safety.";
 
     private DisabledChecks() {}
 

@@ -98,8 +98,9 @@ public final class MutationCheck {
                 .add(seed)) {
             final String violation = invariant.runner().apply(seed, steps);
             if (!violation.isEmpty()) {
-                throw new IllegalStateException("the engine violates an invariant without an injected fault, so the check is inconclusive"
-                        + " of the faults: seed " + seed + ", " + violation);
+                throw new IllegalStateException(
+                        "the engine violates an invariant without an injected fault, so the check is inconclusive"
+                                + " of the faults: seed " + seed + ", " + violation);
             }
         }
     }

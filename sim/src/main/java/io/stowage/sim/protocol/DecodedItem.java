@@ -1,6 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Purpose;
@@ -8,6 +7,7 @@ import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.model.placement.Request;
 import io.stowage.model.space.RowKey;
+import io.stowage.sim.simulation.EngineView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

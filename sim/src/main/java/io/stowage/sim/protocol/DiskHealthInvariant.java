@@ -1,16 +1,16 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.Tally;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
-import io.stowage.sim.simulation.EngineView;
-import io.stowage.sim.simulation.DiskCondition;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.KeepAliveReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.TickDecoder;
 import io.stowage.model.placement.Chunk;
+import io.stowage.sim.simulation.DiskCondition;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Tally;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;

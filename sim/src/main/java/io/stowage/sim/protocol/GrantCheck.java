@@ -1,9 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.TouchedChunks;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
@@ -28,6 +24,10 @@ import io.stowage.sim.model.LicenceModel;
 import io.stowage.sim.model.SlotModel;
 import io.stowage.sim.model.TopologyModel;
 import io.stowage.sim.model.WidthModel;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.TouchedChunks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -273,8 +273,8 @@ final class GrantCheck {
             if (chunk == wanted.formerPlace() && !feasible.contains(chosen)) {
                 throw new InvariantBroken(
                         "S5",
-                        "chunk " + chunk + " was chosen for the segment that it lost, though " + PreferenceCheck.ids(feasible)
-                                + " could take it: " + wanted);
+                        "chunk " + chunk + " was chosen for the segment that it lost, though "
+                                + PreferenceCheck.ids(feasible) + " could take it: " + wanted);
             }
             final PreferenceRules preferences = new PreferenceRules(cluster, modelRequest, placed);
             // A copy must go to a chunk with a free slot, so preferences are checked only if slots do not restrict the
@@ -338,7 +338,8 @@ final class GrantCheck {
                 wanted.excluded().contains(wanted.prefer()) && chunks.containsKey(wanted.prefer());
         final boolean prefersUnknownZone = wanted.preferZone() != 0 && !zones.containsKey(wanted.preferZone());
         if (prefersExcluded ? result != ResultCode.MALFORMED : prefersUnknownZone && isPlacementResult(result)) {
-            throw new InvariantBroken("protocol", "expected a refusal of the invalid preference, found " + result + ": " + wanted);
+            throw new InvariantBroken(
+                    "protocol", "expected a refusal of the invalid preference, found " + result + ": " + wanted);
         }
     }
 

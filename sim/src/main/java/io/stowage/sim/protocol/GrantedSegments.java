@@ -1,7 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.Segment;
-import io.stowage.sim.simulation.FrameFields;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ReserveForAllocationDecoder;
@@ -9,6 +7,8 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.Segment;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,15 +1,15 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.SimulatedFleet;
-import io.stowage.sim.simulation.SimulatedChunk;
-import io.stowage.sim.simulation.Segment;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
 import io.stowage.model.space.RowKey;
 import io.stowage.model.space.Terms;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Segment;
+import io.stowage.sim.simulation.SimulatedChunk;
+import io.stowage.sim.simulation.SimulatedFleet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,8 +112,7 @@ final class GroundTruth {
     private static void atLeast(final String where, final long needed, final long counted, final Terms terms) {
         if (needed > counted) {
             throw new InvariantBroken(
-                    "S1",
-                    where + ": expected at least " + needed + " stored bytes, found " + counted + ": " + terms);
+                    "S1", where + ": expected at least " + needed + " stored bytes, found " + counted + ": " + terms);
         }
     }
 

@@ -1,8 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.CompleteRemovalDecoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.DeclareLostDecoder;
@@ -19,6 +16,9 @@ import io.stowage.model.placement.HeadroomRules;
 import io.stowage.model.space.Settings;
 import io.stowage.model.space.SpaceModel;
 import io.stowage.model.space.Terms;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

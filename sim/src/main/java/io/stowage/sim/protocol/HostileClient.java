@@ -1,8 +1,8 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.SimulatedFleet;
 import io.stowage.sim.simulation.SimulatedChunk;
+import io.stowage.sim.simulation.SimulatedFleet;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 
 /** Sends invalid commands to the simulated server, which must refuse each one without changing its state. */

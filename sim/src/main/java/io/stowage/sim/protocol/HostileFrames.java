@@ -1,6 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
 import io.stowage.codecs.CheckStopEncoder;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
@@ -24,6 +23,7 @@ import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SpaceClasses;
 import io.stowage.codecs.wire.SpaceRowsWriter;
+import io.stowage.sim.simulation.World;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 

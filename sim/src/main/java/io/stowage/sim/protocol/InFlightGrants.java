@@ -1,8 +1,8 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.TouchedChunks;
-import io.stowage.sim.simulation.Segment;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.sim.simulation.Segment;
+import io.stowage.sim.simulation.TouchedChunks;
 import java.util.HashMap;
 import java.util.Map;
 

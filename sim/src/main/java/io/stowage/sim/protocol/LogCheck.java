@@ -1,16 +1,16 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.SimulationOptions;
-import io.stowage.sim.simulation.Network;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.ClusterStartDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Priority;
 import io.stowage.engine.InvariantViolation;
 import io.stowage.scenario.log.LogEntry;
 import io.stowage.scenario.log.Renumbering;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.SimulationOptions;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.Cluster;
@@ -8,6 +7,7 @@ import io.stowage.model.placement.MoveRules;
 import io.stowage.model.placement.Request;
 import io.stowage.model.space.Settings;
 import io.stowage.sim.model.SlotModel;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.List;
 
 /**
@@ -55,7 +55,8 @@ record MoveCheck(SlotModel slots) {
      */
     void checkRefused(final Cluster cluster, final Request request, final int source) {
         if (!cluster.chunk(source).isReady()) {
-            throw new InvariantBroken("S5", "a segment is kept on chunk " + source + ", which accepts no segments: " + request);
+            throw new InvariantBroken(
+                    "S5", "a segment is kept on chunk " + source + ", which accepts no segments: " + request);
         }
     }
 

@@ -1,11 +1,11 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.OperatorEffects;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.AdminState;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.ScenarioTarget;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.OperatorEffects;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 import java.util.Objects;
 import org.agrona.DirectBuffer;

@@ -1,12 +1,12 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.PreferenceRules;
 import io.stowage.model.placement.Request;
 import io.stowage.model.space.Settings;
 import io.stowage.model.space.Space;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.Segment;
-import io.stowage.sim.simulation.ExtentTable;
 import io.stowage.client.space.ExtentLedger;
+import io.stowage.sim.simulation.ExtentTable;
+import io.stowage.sim.simulation.Segment;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.SimulationResult;
 import io.stowage.scenario.log.LogEntry;
+import io.stowage.sim.simulation.SimulationResult;
 import java.util.List;
 
 /**

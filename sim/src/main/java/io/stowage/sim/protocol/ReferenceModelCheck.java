@@ -1,9 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.TouchedChunks;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.client.frame.FrameReader;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.CompleteRemovalDecoder;
@@ -37,6 +33,10 @@ import io.stowage.model.space.SpaceModel;
 import io.stowage.model.space.Terms;
 import io.stowage.sim.model.LicenceModel;
 import io.stowage.sim.model.WidthModel;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.TouchedChunks;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.EnumSet;

@@ -1,10 +1,10 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.Segment;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
+import io.stowage.sim.simulation.Segment;
 import java.util.Arrays;
 
 /** The minimum bytes that the engine must count on one chunk, by space class. */

@@ -1,11 +1,11 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.Segment;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.ExtentTable;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.space.ExtentProtocol;
+import io.stowage.sim.simulation.ExtentTable;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Segment;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.Mistake;
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.codecs.CommandKind;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Mistake;
+import io.stowage.sim.simulation.World;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

@@ -1,13 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.SimulatedFleet;
-import io.stowage.sim.simulation.Segment;
-import io.stowage.sim.simulation.Network;
-import io.stowage.sim.simulation.Mistake;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.ExtentTable;
-import io.stowage.sim.simulation.Connection;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
@@ -21,6 +13,14 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.sim.simulation.Connection;
+import io.stowage.sim.simulation.ExtentTable;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Mistake;
+import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.Segment;
+import io.stowage.sim.simulation.SimulatedFleet;
+import io.stowage.sim.simulation.World;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

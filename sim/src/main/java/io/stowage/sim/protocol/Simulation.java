@@ -1,15 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.SimulationResult;
-import io.stowage.sim.simulation.SimulationOptions;
-import io.stowage.sim.simulation.SimulatedFleet;
-import io.stowage.sim.simulation.SimulatedChunk;
-import io.stowage.sim.simulation.Network;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
-import io.stowage.sim.simulation.EngineView;
-import io.stowage.sim.simulation.Connection;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.KeepAliveDecoder;
@@ -19,11 +9,19 @@ import io.stowage.codecs.RemoveEmDecoder;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
-import io.stowage.engine.InvariantViolation;
+import io.stowage.sim.simulation.Connection;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.SimulatedChunk;
+import io.stowage.sim.simulation.SimulatedFleet;
+import io.stowage.sim.simulation.SimulationOptions;
+import io.stowage.sim.simulation.SimulationResult;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +89,6 @@ public final class Simulation implements AutoCloseable {
             return new RecordedRun(simulation.result(violations), List.copyOf(simulation.server.log()));
         }
     }
-
 
     @Override
     public void close() {

@@ -1,9 +1,9 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.Segment;
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.codecs.CommandKind;
 import io.stowage.engine.Engine;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Segment;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

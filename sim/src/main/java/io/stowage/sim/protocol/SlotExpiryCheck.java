@@ -1,7 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ConnectEmDecoder;
@@ -10,6 +8,8 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.TickDecoder;
 import io.stowage.engine.Engine;
 import io.stowage.model.space.Settings;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

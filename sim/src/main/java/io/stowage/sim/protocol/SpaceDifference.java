@@ -1,8 +1,8 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.EngineView;
 import io.stowage.codecs.Tier;
 import io.stowage.model.space.Terms;
+import io.stowage.sim.simulation.EngineView;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,12 +1,12 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.model.space.Amount;
 import io.stowage.model.space.RowKey;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.HashMap;
 import java.util.Map;
 

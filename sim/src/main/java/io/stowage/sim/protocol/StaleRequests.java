@@ -1,6 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Purpose;
@@ -8,6 +7,7 @@ import io.stowage.codecs.ReportSpaceBeginEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.sim.simulation.World;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;

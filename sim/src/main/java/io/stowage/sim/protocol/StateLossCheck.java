@@ -1,7 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -10,6 +8,8 @@ import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,13 +1,13 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.Network;
-import io.stowage.sim.simulation.Connection;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.sim.simulation.Connection;
+import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.World;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**

@@ -1,6 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CompleteRemovalDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -11,6 +10,7 @@ import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.RemoveNodeDecoder;
 import io.stowage.sim.model.TopologyModel;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;

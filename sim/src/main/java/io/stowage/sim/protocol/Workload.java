@@ -1,9 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.SimulationOptions;
-import io.stowage.sim.simulation.Segment;
-import io.stowage.sim.simulation.ExtentTable;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.RepositionRequest;
 import io.stowage.client.space.ReserveRequest;
@@ -13,6 +9,10 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.Tier;
+import io.stowage.sim.simulation.ExtentTable;
+import io.stowage.sim.simulation.Segment;
+import io.stowage.sim.simulation.SimulationOptions;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Conversion;
 import io.stowage.client.keeper.Copy;
@@ -11,6 +10,7 @@ import io.stowage.client.keeper.StoredSegment;
 import io.stowage.client.keeper.TableIdentity;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
+import io.stowage.sim.simulation.World;
 import io.stowage.sim.store.SimulatedKeeper;
 import java.io.IOException;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.ReportSpreadDecoder;
 import io.stowage.engine.Engine;
+import io.stowage.sim.simulation.World;
 import java.util.Collection;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

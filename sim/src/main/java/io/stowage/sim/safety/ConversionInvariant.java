@@ -1,7 +1,5 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Conversion;
@@ -14,6 +12,8 @@ import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.safety.ExtentApplication.Change;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

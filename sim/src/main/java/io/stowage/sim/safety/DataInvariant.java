@@ -1,10 +1,10 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.Tier;
 import io.stowage.sim.safety.ExtentApplication.Change;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,5 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.Network;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.Connection;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
@@ -20,6 +16,10 @@ import io.stowage.codecs.Tier;
 import io.stowage.sim.safety.ApplicationCalls.Call;
 import io.stowage.sim.safety.ApplicationCalls.InjectedException;
 import io.stowage.sim.safety.ExtentRecord.Part;
+import io.stowage.sim.simulation.Connection;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.World;
 import io.stowage.sim.store.SimulatedKeeper;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.StopMode;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.safety.ApplicationCalls.Call;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

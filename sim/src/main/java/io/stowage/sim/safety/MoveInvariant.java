@@ -1,7 +1,5 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
 import static io.stowage.sim.safety.ExtentRecord.SEGMENT_BYTES;
 
 import io.stowage.client.blocking.BlockingQueries;
@@ -15,6 +13,8 @@ import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.Tier;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

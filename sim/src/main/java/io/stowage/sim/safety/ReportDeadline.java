@@ -1,7 +1,7 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
 import io.stowage.sim.simulation.Network;
+import io.stowage.sim.simulation.World;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,14 +1,14 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,9 +1,5 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.RestorableServer;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.FrameFields;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DiskRow;
 import io.stowage.codecs.CommandHeaderEncoder;
@@ -14,6 +10,10 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
+import io.stowage.sim.simulation.FrameFields;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.RestorableServer;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.FrameFields;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.ReportSpreadDecoder;
 import io.stowage.engine.Engine;
+import io.stowage.sim.simulation.FrameFields;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;

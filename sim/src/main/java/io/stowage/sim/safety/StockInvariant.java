@@ -1,11 +1,11 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.sim.safety.ExtentApplication.Request;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

@@ -1,13 +1,13 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.blocking.StopRequest;
 import io.stowage.client.blocking.StopResult;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopBasis;
 import io.stowage.codecs.StopMode;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -113,7 +113,9 @@ final class StopInvariant {
         final Hold renewed = before != null && before.owner == request.owner() && before.nodes.equals(nodes)
                 ? before
                 : new Hold(request.owner(), nodes);
-        require(!result.held() || isApproved || renewed.isConfirmed, "the nodes " + nodes + " are held without approval");
+        require(
+                !result.held() || isApproved || renewed.isConfirmed,
+                "the nodes " + nodes + " are held without approval");
         require(
                 result.held() || !(isApproved || isApprovalInForce(renewed)),
                 "the approval for the nodes " + nodes + " is not held");
@@ -142,7 +144,8 @@ final class StopInvariant {
                         ? deadline.isDue(em, extent)
                         : extent.faults() == (known == null ? 0 : known.faults());
                 if (mustBeKnown && oracle.dependsOn(extent, nodes, false)) {
-                    throw wrongApproval(hasCounted ? "a late approval" : "an approval without a count", nodes, em, extent);
+                    throw wrongApproval(
+                            hasCounted ? "a late approval" : "an approval without a count", nodes, em, extent);
                 }
             }
         }

@@ -1,11 +1,11 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
 import io.stowage.client.blocking.StopRequest;
 import io.stowage.client.blocking.StopResult;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
+import io.stowage.sim.simulation.World;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

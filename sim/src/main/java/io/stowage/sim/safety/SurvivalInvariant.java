@@ -1,7 +1,5 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
 import static io.stowage.sim.safety.FleetOracle.LEVELS;
 import static io.stowage.sim.safety.FleetOracle.MAX_LOSSES;
 
@@ -10,6 +8,8 @@ import io.stowage.client.blocking.SpreadReporterRow;
 import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.Survival;
 import io.stowage.codecs.SpreadReportState;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.PoolTiersRow;
@@ -15,6 +13,8 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.World;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

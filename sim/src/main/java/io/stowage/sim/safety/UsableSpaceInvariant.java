@@ -1,11 +1,11 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
+import io.stowage.sim.simulation.InvariantBroken;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.World;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
+import io.stowage.sim.simulation.World;
 
 /** The volumes of an {@link ExtentApplication}, with policies that change at random. */
 final class Volumes {

@@ -1,9 +1,9 @@
 package io.stowage.sim.shrink;
 
 import io.stowage.sim.protocol.LogCheck;
-import io.stowage.sim.simulation.Mistake;
 import io.stowage.sim.protocol.RecordedRun;
 import io.stowage.sim.protocol.Simulation;
+import io.stowage.sim.simulation.Mistake;
 import io.stowage.sim.simulation.SimulationOptions;
 import java.util.ArrayList;
 import java.util.List;

@@ -126,8 +126,7 @@ public final class FenceCheck {
     }
 
     private static boolean namesAnotherCluster(final CommandHeaderDecoder header) {
-        return header.clusterHigh() != World.CLUSTER_HIGH
-                || header.clusterLow() != World.CLUSTER_LOW;
+        return header.clusterHigh() != World.CLUSTER_HIGH || header.clusterLow() != World.CLUSTER_LOW;
     }
 
     private static CommandHeaderDecoder header(final byte[] frame) {

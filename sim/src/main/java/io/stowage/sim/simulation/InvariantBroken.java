@@ -1,8 +1,9 @@
 package io.stowage.sim.simulation;
 
 import io.stowage.engine.InvariantViolation;
-import java.util.function.IntSupplier;
 import java.util.List;
+import java.util.function.IntSupplier;
+
 /** Thrown when a check finds an invariant violated. It ends the simulation. */
 public final class InvariantBroken extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -40,5 +41,4 @@ public final class InvariantBroken extends RuntimeException {
         final StackTraceElement[] trace = thrown.getStackTrace();
         return "exception: " + thrown + (trace.length == 0 ? "" : " at " + trace[0]);
     }
-
 }

@@ -1,7 +1,5 @@
 package io.stowage.sim.simulation;
 
-import io.stowage.sim.disks.DiskOperator;
-import io.stowage.sim.disks.DiskMistake;
 import io.stowage.codecs.ClusterStartEncoder;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.KeepAliveReplyDecoder;
@@ -19,6 +17,8 @@ import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.ScenarioTarget;
+import io.stowage.sim.disks.DiskMistake;
+import io.stowage.sim.disks.DiskOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 public final class RestorableServer implements ScenarioTarget, ReplySink {
     public static final int EMS_MAX = 6;
 
-private static final Limits LIMITS = new Limits(64, 128, 2, 256, EMS_MAX, 512, 512, 512);
+    private static final Limits LIMITS = new Limits(64, 128, 2, 256, EMS_MAX, 512, 512, 512);
     private static final long HOST = 0;
     private static final long TICK_INTERVAL_NS = 500_000_000;
     private static final long EPOCH_2020_MS = 1_577_836_800_000L;

@@ -241,8 +241,7 @@ public final class SimulatedChunk implements ChunkListener {
         return new ChunkProtocol(
                 SETTINGS,
                 registration,
-                new CommandIdentity(Role.CHUNK, id, incarnation)
-                        .cluster(World.CLUSTER_HIGH, World.CLUSTER_LOW),
+                new CommandIdentity(Role.CHUNK, id, incarnation).cluster(World.CLUSTER_HIGH, World.CLUSTER_LOW),
                 null,
                 this);
     }

@@ -20,7 +20,7 @@ import java.util.Objects;
 
 /** A block store's allocations, reads, writes and deletions, following the manual's rules. */
 final class Application {
-private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+    private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
     private static final int EXTENTS = 10;
     private static final ExtentKind FAST =
             ExtentKind.replicas(SpaceClass.of(Tier.PERFORMANCE, Provision.THICK, Priority.NORMAL), Cluster.MIB, 2);

@@ -35,8 +35,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** The real engine with its disks and the extent manager's processes, in virtual time. */
 final class Cluster implements LocalEngine.Observer, AutoCloseable {
     static final long MIB = 1 << 20;
-static final int EM = 7;
-static final int LEASE_MS = 15_000;
+    static final int EM = 7;
+    static final int LEASE_MS = 15_000;
 
     private static final Limits LIMITS = new Limits(64, 128, 2, 64, 2, 512, 512, 512);
     private static final Sender OPERATOR = new Sender(Role.OPERATOR, 0, 1, 1);

@@ -1,6 +1,5 @@
 package io.stowage.client.keeper;
 
-import org.junit.jupiter.api.Tag;
 import static io.stowage.client.keeper.PolicyCluster.CODED;
 import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

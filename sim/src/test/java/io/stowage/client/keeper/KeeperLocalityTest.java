@@ -1,6 +1,5 @@
 package io.stowage.client.keeper;
 
-import org.junit.jupiter.api.Tag;
 import static io.stowage.client.keeper.PolicyCluster.ATTACHMENT_MS;
 import static io.stowage.client.keeper.PolicyCluster.CODED;
 import static io.stowage.client.keeper.PolicyCluster.FAST;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,6 +1,5 @@
 package io.stowage.client.keeper;
 
-import org.junit.jupiter.api.Tag;
 import static io.stowage.sim.store.Store.MIB;
 import static io.stowage.sim.store.Store.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +27,7 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

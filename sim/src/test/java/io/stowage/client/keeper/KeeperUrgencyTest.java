@@ -1,6 +1,5 @@
 package io.stowage.client.keeper;
 
-import org.junit.jupiter.api.Tag;
 import static io.stowage.client.keeper.PolicyCluster.CODED;
 import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static io.stowage.client.keeper.PolicyCluster.TIERED;
@@ -15,6 +14,7 @@ import io.stowage.sim.store.Store;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -1,8 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.TouchedChunks;
-import io.stowage.sim.simulation.InvariantBroken;
-import io.stowage.sim.simulation.EngineView;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,6 +19,9 @@ import io.stowage.model.space.SpaceModel;
 import io.stowage.sim.model.LicenceModel;
 import io.stowage.sim.model.TopologyModel;
 import io.stowage.sim.model.WidthModel;
+import io.stowage.sim.simulation.EngineView;
+import io.stowage.sim.simulation.InvariantBroken;
+import io.stowage.sim.simulation.TouchedChunks;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,5 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.SimulationOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Engine;
@@ -12,6 +11,7 @@ import io.stowage.scenario.ScenarioWriter;
 import io.stowage.scenario.log.EntryLog;
 import io.stowage.scenario.log.LogEntry;
 import io.stowage.scenario.log.Renumbering;
+import io.stowage.sim.simulation.SimulationOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.sim.simulation.SimulationResult;
-import io.stowage.sim.simulation.SimulationOptions;
-import io.stowage.sim.simulation.Mistake;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.sim.simulation.Mistake;
+import io.stowage.sim.simulation.SimulationOptions;
+import io.stowage.sim.simulation.SimulationResult;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;

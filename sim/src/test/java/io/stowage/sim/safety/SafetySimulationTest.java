@@ -1,9 +1,9 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.SimulationResult;
-import io.stowage.sim.simulation.SimulationOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.sim.simulation.SimulationOptions;
+import io.stowage.sim.simulation.SimulationResult;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

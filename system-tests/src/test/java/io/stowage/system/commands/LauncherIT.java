@@ -149,8 +149,8 @@ class LauncherIT {
             assertRuns(softly, "recording without sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), status);
 
             // The classes are recorded by another process, after the first command has ended.
-final Result first = run(scratch, with(plain, "STOWAGE_OPTS", "-Xlog:arguments:stderr"), status);
-assertThat(first.err()).contains("TieredStopAtLevel").doesNotContain("AOTMode");
+            final Result first = run(scratch, with(plain, "STOWAGE_OPTS", "-Xlog:arguments:stderr"), status);
+            assertThat(first.err()).contains("TieredStopAtLevel").doesNotContain("AOTMode");
             assertThat(Cli.parse(first.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
             final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
             while (caches(caches).isEmpty()) {

@@ -104,11 +104,12 @@ public final class Init implements Runnable {
         if (members != null) {
             final MemberEndpoints endpoints = MemberEndpoints.parseNew(members);
             // Restore and adopt accept such a list, because an existing cluster must be able to keep its addresses.
-if (endpoints.datagramChannel().isEmpty()) {
-throw new ToolException("each member takes " + (MemberEndpoints.PORTS + 1)
-+ " ports from its base port; leave that many before the next member on its host, and below 65536");
-}
-initMembers(path, endpoints);
+            if (endpoints.datagramChannel().isEmpty()) {
+                throw new ToolException(
+                        "each member takes " + (MemberEndpoints.PORTS + 1)
+                                + " ports from its base port; leave that many before the next member on its host, and below 65536");
+            }
+            initMembers(path, endpoints);
             return;
         }
         final Path configuration = LateSecrets.resolveDanglingLink(path.resolve(Settings.FILE));

@@ -1,11 +1,11 @@
 package io.stowage.tools.sim;
 
+import io.stowage.sim.disks.DiskSimulation;
 import io.stowage.sim.mutation.Fault;
 import io.stowage.sim.mutation.MutationCheck;
-import io.stowage.sim.disks.DiskSimulation;
-import io.stowage.sim.simulation.Mistake;
-import io.stowage.sim.safety.SafetySimulation;
 import io.stowage.sim.protocol.Simulation;
+import io.stowage.sim.safety.SafetySimulation;
+import io.stowage.sim.simulation.Mistake;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.sim.simulation.SimulationResult;
 import io.stowage.sim.tables.TableSimulation;

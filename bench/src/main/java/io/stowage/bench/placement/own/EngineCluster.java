@@ -1,9 +1,5 @@
 package io.stowage.bench.placement.own;
 
-import io.stowage.engine.snapshot.SnapshotLoader;
-import io.stowage.engine.state.Tables;
-import org.agrona.collections.MutableInteger;
-import org.agrona.ExpandableArrayBuffer;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Coding;
 import io.stowage.bench.fleet.FleetShape;
@@ -19,10 +15,14 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
+import io.stowage.engine.snapshot.SnapshotLoader;
+import io.stowage.engine.state.Tables;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.MutableInteger;
 
 /**
  * An in-process engine with a generated cluster, driven only by commands. One extent manager reserves, and another
@@ -65,16 +65,17 @@ final class EngineCluster implements AutoCloseable {
     }
 
     /** Returns a copy of the engine's tables, which the caller must close. */
-Tables copyTables() {
-final ExpandableArrayBuffer state = new ExpandableArrayBuffer();
-final MutableInteger size = new MutableInteger();
-local.engine().snapshot((buffer, offset, length) -> state.putBytes(size.getAndAdd(length), buffer, offset, length));
-final Tables tables = new Tables(local.engine().limits());
-new SnapshotLoader(state, 0, size.get()).load(tables);
-return tables;
-}
+    Tables copyTables() {
+        final ExpandableArrayBuffer state = new ExpandableArrayBuffer();
+        final MutableInteger size = new MutableInteger();
+        local.engine()
+                .snapshot((buffer, offset, length) -> state.putBytes(size.getAndAdd(length), buffer, offset, length));
+        final Tables tables = new Tables(local.engine().limits());
+        new SnapshotLoader(state, 0, size.get()).load(tables);
+        return tables;
+    }
 
-/** Returns the id of the chunk with this index. */
+    /** Returns the id of the chunk with this index. */
     int id(final int index) {
         return ids[index];
     }

@@ -1,14 +1,14 @@
 package io.stowage.bench.placement.own;
 
-import io.stowage.engine.state.Tables;
-import org.jspecify.annotations.Nullable;
 import com.sun.management.ThreadMXBean;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.Cluster;
 import io.stowage.bench.placement.cluster.ClusterChunk;
 import io.stowage.bench.placement.figure.Timing;
+import io.stowage.engine.state.Tables;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Times Stowage's placement requests, including encoding, accounting and decoding. Reservations are dropped between
@@ -41,15 +41,16 @@ final class EngineTiming {
     private final Locations locations = new Locations();
     private final EngineCluster own;
     private final @Nullable ChunkChoice choice;
-private final RequestShape shape;
+    private final RequestShape shape;
     private final int slice;
     private long failures;
     private long ns;
     private long cpuNs;
     private long bytes;
 
-    private EngineTiming(final EngineCluster own, final @Nullable Tables copy, final RequestShape shape, final int slice) {
-choice = copy == null ? null : new ChunkChoice(copy);
+    private EngineTiming(
+            final EngineCluster own, final @Nullable Tables copy, final RequestShape shape, final int slice) {
+        choice = copy == null ? null : new ChunkChoice(copy);
         this.own = own;
         this.shape = shape;
         this.slice = slice;
@@ -79,11 +80,11 @@ choice = copy == null ? null : new ChunkChoice(copy);
             own.fill(used);
 
             try (Tables copy = shape.name().equals(RequestShape.CHOICE) ? own.copyTables() : null) {
-final Timing timing = new EngineTiming(own, copy, shape, requests * shape.extentsPerRequest())
-                    .measure(cluster.size(), fullPercent, decisions, batches);
-            own.verify();
-            return timing;
-}
+                final Timing timing = new EngineTiming(own, copy, shape, requests * shape.extentsPerRequest())
+                        .measure(cluster.size(), fullPercent, decisions, batches);
+                own.verify();
+                return timing;
+            }
         }
     }
 
@@ -139,8 +140,8 @@ final Timing timing = new EngineTiming(own, copy, shape, requests * shape.extent
         bytes += THREADS.getCurrentThreadAllocatedBytes() - bytesBefore;
         failures += slice - granted;
         if (choice == null) {
-own.dropReserved();
-}
+            own.dropReserved();
+        }
     }
 
     /** Requests the {@code slice} extents of one timed interval, and returns how many were granted. */

@@ -16,8 +16,8 @@ public record RequestShape(String name, int replicas, int data, int parity, long
     /** The name in reports for requests of one extent with three replicas. */
     public static final String SINGLE = "stowage-single";
 
-/** The name in reports for choosing the chunks of three replicas, without a request or reservation. */
-public static final String CHOICE = "stowage-choice";
+    /** The name in reports for choosing the chunks of three replicas, without a request or reservation. */
+    public static final String CHOICE = "stowage-choice";
 
     /** The name in reports for requests of 64 extents with 8+3 erasure coding. */
     public static final String CODED = "stowage-ec-8-3";

@@ -36,9 +36,9 @@ final class CsvFigures {
             + "|usable|spare|dead|down|out|broken|offline|missing|removed|planned)\\b)");
 
     /** Matches the name of a whole disk on Linux or BSD. */
-private static final Pattern DEVICE = Pattern.compile("(/dev/)?((s|v|xv)d[a-z]{1,2}|nvme\\d+(n\\d+)?|a?da\\d+)");
+    private static final Pattern DEVICE = Pattern.compile("(/dev/)?((s|v|xv)d[a-z]{1,2}|nvme\\d+(n\\d+)?|a?da\\d+)");
 
-private final InventoryFile file;
+    private final InventoryFile file;
     private final CsvHeader header;
     private final List<CsvRow> rows;
     private final Hints hints;
@@ -95,10 +95,13 @@ private final InventoryFile file;
             return 1;
         }
         final List<String> names = List.of(header.cell(row, CsvColumn.DISKS).split("[,;+\\h]+", -1));
-if (names.stream().allMatch(DEVICE.asMatchPredicate())) {
-return (int) names.stream().map(name -> name.replace("/dev/", "")).distinct().count();
-}
-final String count =
+        if (names.stream().allMatch(DEVICE.asMatchPredicate())) {
+            return (int) names.stream()
+                    .map(name -> name.replace("/dev/", ""))
+                    .distinct()
+                    .count();
+        }
+        final String count =
                 InventoryBuilder.key(header.cell(row, CsvColumn.DISKS)).replaceFirst("[.,]0{1,2}$", "");
         if (!count.matches("\\d{1,6}")) {
             throw fault(row, CsvColumn.DISKS, "is not a number of disks");

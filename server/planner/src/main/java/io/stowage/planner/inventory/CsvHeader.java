@@ -1,6 +1,5 @@
 package io.stowage.planner.inventory;
 
-import java.util.Optional;
 import io.stowage.common.text.ToolException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,7 +23,7 @@ record CsvHeader(CsvRow row, char separator, Map<CsvColumn, Integer> indexes) {
     private static final String SEPARATORS = ";\t,|\u2502";
     private static final int ROWS_SEARCHED = 30;
     private static final int MAX_HEADING_LENGTH = 40;
-private static final int ROWS_COMPARED = 10_000;
+    private static final int ROWS_COMPARED = 10_000;
     private static final Pattern SIZE_CELL = Pattern.compile("(?i).*\\d\\s*([kmgtp]i?[bo]?|b|bytes)");
     private static final Pattern UNIT_ALONE = Pattern.compile("(?i)[(\\[]?(%|[kmgtp]i?[bo]|bytes)?[)\\]]?");
 
@@ -44,9 +44,10 @@ private static final int ROWS_COMPARED = 10_000;
                         .filter(row -> row.cells().size() > 1 && row.cells().size() <= CsvRow.MAX_CELLS)
                         .map(row -> new CsvHeader(row, (char) (int) separator, Map.of())))
                 .reduce((first, other) -> better.compare(other, first) > 0 ? other : first)
-                .orElseThrow(() -> spaceSeparated(file).orElseGet(() -> file.fault(
-"it is not an inventory of Ceph, Ozone, HDFS, LINSTOR or SeaweedFS, and not a table with commas,"
-+ " semicolons or tabs; 'stowage plan --help' names what to save")));
+                .orElseThrow(() -> spaceSeparated(file)
+                        .orElseGet(() -> file.fault(
+                                "it is not an inventory of Ceph, Ozone, HDFS, LINSTOR or SeaweedFS, and not a table with commas,"
+                                        + " semicolons or tabs; 'stowage plan --help' names what to save")));
         final CsvHeader header =
                 new CsvHeader(best.withUnits(file), best.separator, best.indexes(file, explicitHeadings));
         header.check(file, explicitHeadings);
@@ -54,21 +55,27 @@ private static final int ROWS_COMPARED = 10_000;
     }
 
     /** Returns the error for a table whose headings are separated by spaces, or empty if the file has none. */
-private static Optional<ToolException> spaceSeparated(final InventoryFile file) {
-return file.lines().limit(ROWS_SEARCHED)
-.filter(line -> line.text().chars().noneMatch(c -> SEPARATORS.indexOf(c) >= 0))
-.filter(line -> namesNodeAndSize(line.text()))
-.findFirst()
-.map(line -> file.fault(line.number(), "columns that are separated by spaces are not read; use commas, semicolons or tabs,"
-+ " or for Ceph save the output of 'ceph osd df tree'"));
-}
+    private static Optional<ToolException> spaceSeparated(final InventoryFile file) {
+        return file.lines()
+                .limit(ROWS_SEARCHED)
+                .filter(line -> line.text().chars().noneMatch(c -> SEPARATORS.indexOf(c) >= 0))
+                .filter(line -> namesNodeAndSize(line.text()))
+                .findFirst()
+                .map(line -> file.fault(
+                        line.number(),
+                        "columns that are separated by spaces are not read; use commas, semicolons or tabs,"
+                                + " or for Ceph save the output of 'ceph osd df tree'"));
+    }
 
-private static boolean namesNodeAndSize(final String line) {
-final List<String> words = Stream.of(line.split(" +", CsvRow.MAX_CELLS)).filter(word -> word.length() <= MAX_HEADING_LENGTH).toList();
-return Stream.of(CsvColumn.NODE, CsvColumn.SIZE).allMatch(column -> words.stream().anyMatch(word -> CsvColumn.of(word) == column));
-}
+    private static boolean namesNodeAndSize(final String line) {
+        final List<String> words = Stream.of(line.split(" +", CsvRow.MAX_CELLS))
+                .filter(word -> word.length() <= MAX_HEADING_LENGTH)
+                .toList();
+        return Stream.of(CsvColumn.NODE, CsvColumn.SIZE)
+                .allMatch(column -> words.stream().anyMatch(word -> CsvColumn.of(word) == column));
+    }
 
-/** Returns the header row, merged with the next row if that contains only units. */
+    /** Returns the header row, merged with the next row if that contains only units. */
     private CsvRow withUnits(final InventoryFile file) {
         return CsvRow.split(file, separator, ROWS_SEARCHED + 1).stream()
                 .filter(below -> below.line() > row.line())
@@ -200,10 +207,10 @@ return Stream.of(CsvColumn.NODE, CsvColumn.SIZE).allMatch(column -> words.stream
 
     private void check(final InventoryFile file, final Map<CsvColumn, String> explicitHeadings) {
         final Optional<ToolException> spaces = indexes.isEmpty() ? spaceSeparated(file) : Optional.empty();
-if (spaces.isPresent()) {
-throw spaces.get();
-}
-final String headings = "among the headings "
+        if (spaces.isPresent()) {
+            throw spaces.get();
+        }
+        final String headings = "among the headings "
                 + InventoryBuilder.abbreviatedList(
                         row.cells().stream().filter(cell -> !cell.isEmpty()).toList());
         explicitHeadings.forEach((column, heading) -> {

@@ -21,8 +21,9 @@ final class CsvReader implements SystemReader {
     private static final String LEFT_OUT = "Left out, as sums or remarks";
     private static final Pattern EMPTY_CELL =
             Pattern.compile("(?i)[-\\p{Pd}?:=+ \\u2500-\\u257F]*|#?n/?a|null|nan|none|unknown");
-    private static final Pattern NO_DISK = Pattern.compile("(?i)\\p{Pd}+|n/?a|none|no(?: disks?| drives?| storage)?|diskless|keine|aucun|ninguno");
-private static final Map<Disk.State, Pattern> STATES = Map.of(
+    private static final Pattern NO_DISK =
+            Pattern.compile("(?i)\\p{Pd}+|n/?a|none|no(?: disks?| drives?| storage)?|diskless|keine|aucun|ninguno");
+    private static final Map<Disk.State, Pattern> STATES = Map.of(
             Disk.State.UP, Pattern.compile("|up|ok|in|online|active|healthy|live|inservice|aktiv|upin|inup"),
             Disk.State.MAINTENANCE, Pattern.compile("maintenance|wartung"),
             Disk.State.DRAINING, Pattern.compile("draining|removing|decommissioning|upout|outup"),
@@ -147,13 +148,15 @@ private static final Map<Disk.State, Pattern> STATES = Map.of(
 
         void read(final CsvRow row) {
             final Place place = new Place(node(row), text(row, CsvColumn.RACK), text(row, CsvColumn.ZONE));
-            final boolean isBlank = Stream.of(header.size(), CsvColumn.DISKS, CsvColumn.DISK, CsvColumn.USED, CsvColumn.FREE)
-.allMatch(column -> text(row, column).isEmpty() || saysNoDisk(row, column)) && state(row) == Disk.State.UP;
-if (isBlank && !saysNoDisk(row, header.size()) && !saysNoDisk(row, CsvColumn.DISKS)) {
-builder.warn(InventoryBuilder.NO_SIZE, place.node());
-return;
-}
-final int count = isBlank ? 0 : figures.diskCount(row);
+            final boolean isBlank =
+                    Stream.of(header.size(), CsvColumn.DISKS, CsvColumn.DISK, CsvColumn.USED, CsvColumn.FREE)
+                                    .allMatch(column -> text(row, column).isEmpty() || saysNoDisk(row, column))
+                            && state(row) == Disk.State.UP;
+            if (isBlank && !saysNoDisk(row, header.size()) && !saysNoDisk(row, CsvColumn.DISKS)) {
+                builder.warn(InventoryBuilder.NO_SIZE, place.node());
+                return;
+            }
+            final int count = isBlank ? 0 : figures.diskCount(row);
             if (count == 0) {
                 builder.note("Left out, for they have no disks", place.node());
                 return;
@@ -232,10 +235,10 @@ final int count = isBlank ? 0 : figures.diskCount(row);
         }
 
         private boolean saysNoDisk(final CsvRow row, final CsvColumn column) {
-return NO_DISK.matcher(header.cell(row, column)).matches();
-}
+            return NO_DISK.matcher(header.cell(row, column)).matches();
+        }
 
-private long diskSize(final CsvRow row, final int count) {
+        private long diskSize(final CsvRow row, final int count) {
             final String heading = header.heading(header.size());
             if (header.size() == CsvColumn.SIZE && count > 1) {
                 throw figures.fault(

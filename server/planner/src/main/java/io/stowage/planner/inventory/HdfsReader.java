@@ -48,13 +48,13 @@ final class HdfsReader implements SystemReader {
     public void read(final List<InventoryFile> files, final Hints hints, final InventoryBuilder builder) {
         builder.note("HDFS lists no single disks: each datanode counts as one, of its DFS Used plus DFS Remaining");
         final HostNames hosts = new HostNames();
-final List<Datanode> all = new ArrayList<>();
-for (final InventoryFile file : files) {
+        final List<Datanode> all = new ArrayList<>();
+        for (final InventoryFile file : files) {
             final Map<String, String> totals = new HashMap<>();
             final Map<String, Datanode> datanodes = new LinkedHashMap<>();
             for (final Datanode datanode : datanodes(file, totals, builder)) {
                 hosts.add(datanode.field("Hostname"), datanode.ipAddress());
-all.add(datanode);
+                all.add(datanode);
                 if (!datanode.has("DFS Remaining")) {
                     builder.warn("Listed with no DFS Remaining, so they may have less free space", datanode.address());
                 }
@@ -69,10 +69,10 @@ all.add(datanode);
                         + " already; the plan still counts it as lost");
             }
         }
-for (final Datanode datanode : all) {
-final String node = hosts.node(datanode.field("Hostname"), datanode.ipAddress(), builder);
-builder.add(datanode.address(), datanode.disk(node));
-}
+        for (final Datanode datanode : all) {
+            final String node = hosts.node(datanode.field("Hostname"), datanode.ipAddress(), builder);
+            builder.add(datanode.address(), datanode.disk(node));
+        }
     }
 
     /** Parses the datanode blocks of a report, and puts the fields above the first datanode into {@code totals}. */
@@ -159,10 +159,10 @@ builder.add(datanode.address(), datanode.disk(node));
         }
 
         String ipAddress() {
-return address().replaceFirst(":\\d+$", "");
-}
+            return address().replaceFirst(":\\d+$", "");
+        }
 
-Disk disk(final String host) {
+        Disk disk(final String host) {
             final long used = bytes("DFS Used");
             final long configured = bytes("Configured Capacity") - bytes("Non DFS Used");
             final long present = has("DFS Remaining") ? used + bytes("DFS Remaining") : configured;

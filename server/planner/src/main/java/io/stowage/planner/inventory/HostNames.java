@@ -11,7 +11,8 @@ final class HostNames {
 
     void add(final String name, final String address) {
         if (!name.isEmpty() && !address.isEmpty()) {
-            addressesByName.computeIfAbsent(InventoryBuilder.key(name), _ -> new HashSet<>())
+            addressesByName
+                    .computeIfAbsent(InventoryBuilder.key(name), _ -> new HashSet<>())
                     .add(address.startsWith("127.") ? "loopback" : address);
         }
     }
@@ -29,8 +30,10 @@ final class HostNames {
             builder.note("Named by their addresses, because their host name is " + name, address);
             return address;
         }
-        builder.warn("Datanodes with different addresses count as one node, because they share a host name"
-                + " (rename them in the file if they are separate machines)", name);
+        builder.warn(
+                "Datanodes with different addresses count as one node, because they share a host name"
+                        + " (rename them in the file if they are separate machines)",
+                name);
         return name;
     }
 }

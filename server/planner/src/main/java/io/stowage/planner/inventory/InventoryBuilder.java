@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class InventoryBuilder {
     static final String NO_SIZE = "Left out with any data they hold, because they have no size";
 
-private static final int NAMES_SHOWN = 5;
+    private static final int NAMES_SHOWN = 5;
     private static final Pattern INVISIBLE = Pattern.compile("[\\s\\p{Z}\\p{Cf}]");
 
     private final Hints hints;

@@ -57,8 +57,8 @@ final class OzoneReader implements SystemReader {
                     + " 'ozone admin datanode list --all' to count the others");
         }
         final HostNames hosts = new HostNames();
-datanodes.values().forEach(each -> hosts.add(Fields.text(each, "hostName"), Fields.text(each, "ipAddress")));
-datanodes.forEach((id, datanode) -> add(id, datanode, hosts, builder));
+        datanodes.values().forEach(each -> hosts.add(Fields.text(each, "hostName"), Fields.text(each, "ipAddress")));
+        datanodes.forEach((id, datanode) -> add(id, datanode, hosts, builder));
     }
 
     /**
@@ -107,8 +107,10 @@ datanodes.forEach((id, datanode) -> add(id, datanode, hosts, builder));
         }
     }
 
-    private static void add(final String id, final JsonNode datanode, final HostNames hosts, final InventoryBuilder builder) {
-final String host = hosts.node(Fields.text(datanode, "hostName", "ipAddress", "id"), Fields.text(datanode, "ipAddress"), builder);
+    private static void add(
+            final String id, final JsonNode datanode, final HostNames hosts, final InventoryBuilder builder) {
+        final String host = hosts.node(
+                Fields.text(datanode, "hostName", "ipAddress", "id"), Fields.text(datanode, "ipAddress"), builder);
         final long used = Fields.scaled(datanode, 1, "ozoneUsed", "used");
         final long free = Stream.of("remaining", "ozoneAvailable", "filesystemAvailable")
                 .mapToLong(field -> Fields.scaled(datanode, 1, field))

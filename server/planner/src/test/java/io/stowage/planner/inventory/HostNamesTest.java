@@ -32,15 +32,21 @@ class HostNamesTest {
         "debian,                192.0.2.1, 192.0.2.1, 1, false",
         "debian,                192.0.2.1, 192.0.2.2, 1, true"
     })
-    void shouldNeverMergeMachinesSilently(final String host, final String first, final String second, final int nodes, final boolean warns) {
+    void shouldNeverMergeMachinesSilently(
+            final String host, final String first, final String second, final int nodes, final boolean warns) {
         for (final String format : List.of(HDFS, OZONE)) {
             final String block = format.replace("HOST", host);
-            final Inventory inventory = PastedInventory.read(block.replace("ADDRESS", first).replace("PORT", "1")
-                    + block.replace("ADDRESS", second).replace("PORT", "2"));
+            final Inventory inventory =
+                    PastedInventory.read(block.replace("ADDRESS", first).replace("PORT", "1")
+                            + block.replace("ADDRESS", second).replace("PORT", "2"));
 
             assertThat(inventory.disks()).hasSize(2);
-            assertThat(inventory.disks().stream().map(disk -> disk.place().node()).distinct()).hasSize(nodes);
-            assertThat(inventory.warnings().toString().contains("share a host name")).isEqualTo(warns);
+            assertThat(inventory.disks().stream()
+                            .map(disk -> disk.place().node())
+                            .distinct())
+                    .hasSize(nodes);
+            assertThat(inventory.warnings().toString().contains("share a host name"))
+                    .isEqualTo(warns);
         }
     }
 }

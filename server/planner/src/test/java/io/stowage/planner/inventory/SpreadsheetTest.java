@@ -1,7 +1,7 @@
 package io.stowage.planner.inventory;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,34 +82,43 @@ class SpreadsheetTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"node,storage,role/a,2TB NVMe,data/b,-,gateway", "node,storage,role/a,2TB,data/b,No disks,gateway",
-"node,disks,disk size,rack/a,1,2TB,r/b,\u2014,,r", "node,disk,size,used,rack/a,x,2TB,1TB,r/b,none,NA,-,r"})
-void shouldLeaveOutANodeWithoutDisks(final String table) {
-final Inventory inventory = read(table);
+    @ValueSource(
+            strings = {
+                "node,storage,role/a,2TB NVMe,data/b,-,gateway",
+                "node,storage,role/a,2TB,data/b,No disks,gateway",
+                "node,disks,disk size,rack/a,1,2TB,r/b,\u2014,,r",
+                "node,disk,size,used,rack/a,x,2TB,1TB,r/b,none,NA,-,r"
+            })
+    void shouldLeaveOutANodeWithoutDisks(final String table) {
+        final Inventory inventory = read(table);
 
-assertThat(inventory.disks()).map(disk -> disk.place().node()).containsExactly("a");
-assertThat(inventory.notes()).anyMatch(note -> note.endsWith("no disks: b."));
-}
+        assertThat(inventory.disks()).map(disk -> disk.place().node()).containsExactly("a");
+        assertThat(inventory.notes()).anyMatch(note -> note.endsWith("no disks: b."));
+    }
 
-@Test
-void shouldNotMistakeAnUnknownSizeForNoDisks() {
-assertThat(read("node,size,rack/a,2TB,r/b,?,r/c,,r").warnings()).anyMatch(note -> note.endsWith("no size: b, c."));
-assertThatThrownBy(() -> read("node,size,used/a,2TB,1TB/b,-,1TB")).hasMessageContaining("'-' under 'size'");
-}
+    @Test
+    void shouldNotMistakeAnUnknownSizeForNoDisks() {
+        assertThat(read("node,size,rack/a,2TB,r/b,?,r/c,,r").warnings())
+                .anyMatch(note -> note.endsWith("no size: b, c."));
+        assertThatThrownBy(() -> read("node,size,used/a,2TB,1TB/b,-,1TB")).hasMessageContaining("'-' under 'size'");
+    }
 
-@Test
-void shouldCountDeviceNames() {
-assertThat(read("node|disks|disk size/a|sdb, sdc|4TB/b|nvme0n1 nvme1n1 vda|4TB").disks()).hasSize(5);
-assertThatThrownBy(() -> read("node|disks|disk size/a|sdb-sdf|4TB")).hasMessageContaining("is not a number of disks");
-}
+    @Test
+    void shouldCountDeviceNames() {
+        assertThat(read("node|disks|disk size/a|sdb, sdc|4TB/b|nvme0n1 nvme1n1 vda|4TB")
+                        .disks())
+                .hasSize(5);
+        assertThatThrownBy(() -> read("node|disks|disk size/a|sdb-sdf|4TB"))
+                .hasMessageContaining("is not a number of disks");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"HOST  SIZE  REASONS/a  3.6T  in use, locked", "Our disks/node capacity/a 4TB"})
-void shouldExplainThatSpacesDoNotSeparateColumns(final String table) {
-assertThatThrownBy(() -> read(table)).hasMessageContainingAll("separated by spaces", "ceph osd df tree");
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"HOST  SIZE  REASONS/a  3.6T  in use, locked", "Our disks/node capacity/a 4TB"})
+    void shouldExplainThatSpacesDoNotSeparateColumns(final String table) {
+        assertThatThrownBy(() -> read(table)).hasMessageContainingAll("separated by spaces", "ceph osd df tree");
+    }
 
-private static Inventory read(final String table) {
+    private static Inventory read(final String table) {
         return PastedInventory.read(table.replace('/', '\n'));
     }
 }
