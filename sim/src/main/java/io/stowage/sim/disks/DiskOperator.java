@@ -22,8 +22,8 @@ import org.agrona.ExpandableArrayBuffer;
  * Acts as the operator and the only extent manager of a {@link DiskSimulation}. Its commands go directly to the server,
  * bypassing the simulated network.
  */
-public final class DiskOperator {
-    public static final int EM = 1;
+final class DiskOperator {
+    static final int EM = RestorableServer.FIRST_EM;
     static final long SESSION_TIMEOUT_MS = 2_000;
 
     private static final long SEGMENT_BYTES = 1 << 28;

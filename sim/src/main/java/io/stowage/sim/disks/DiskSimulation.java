@@ -1,5 +1,6 @@
 package io.stowage.sim.disks;
 
+import io.stowage.sim.simulation.DiskMistake;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.sim.simulation.Connection;
 import io.stowage.sim.simulation.EngineView;

@@ -68,7 +68,6 @@ final class SimulatedExtentManager implements ExtentListener {
     private int lostChunk = NO_CHUNK;
     private long reconnectAtNs;
     private long skewNs;
-    private long reports;
 
     SimulatedExtentManager(
             final World world,
@@ -397,7 +396,6 @@ final class SimulatedExtentManager implements ExtentListener {
 
     @Override
     public void onReported(final long version, final long rows, final long position) {
-        reports++;
         world.seen.add("report");
     }
 

@@ -1,5 +1,6 @@
 package io.stowage.sim.safety;
 
+import io.stowage.sim.simulation.DiskMistake;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.SpreadRow;
 import io.stowage.codecs.ReserveForAllocationDecoder;
@@ -8,7 +9,6 @@ import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.TroubleKind;
-import io.stowage.sim.disks.DiskMistake;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
 import io.stowage.sim.simulation.Connection;
 import io.stowage.sim.simulation.EngineView;

@@ -17,8 +17,7 @@ import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.ScenarioTarget;
-import io.stowage.sim.disks.DiskMistake;
-import io.stowage.sim.disks.DiskOperator;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -35,7 +34,8 @@ import org.agrona.sbe.MessageEncoderFlyweight;
  * {@code DiskSimulation} and {@code SafetySimulation}, and is not compared with the reference model.
  */
 public final class RestorableServer implements ScenarioTarget, ReplySink {
-    public static final int EMS_MAX = 6;
+    public static final int FIRST_EM = 1;
+public static final int EMS_MAX = 6;
 
     private static final Limits LIMITS = new Limits(64, 128, 2, 256, EMS_MAX, 512, 512, 512);
     private static final long HOST = 0;
@@ -181,7 +181,7 @@ public final class RestorableServer implements ScenarioTarget, ReplySink {
         engine = journal.fromZero();
         startCluster();
         final StartAfreshEncoder afresh = entry(new StartAfreshEncoder()).firstNewChunk(firstNewChunk());
-        afresh.emsCount(1).next().em(DiskOperator.EM);
+        afresh.emsCount(1).next().em(FIRST_EM);
         append(afresh);
         closeSessions();
     }

@@ -1,5 +1,6 @@
 package io.stowage.sim.disks;
 
+import io.stowage.sim.simulation.DiskMistake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.sim.simulation.SimulationOptions;

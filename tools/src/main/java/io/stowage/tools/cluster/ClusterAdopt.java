@@ -28,30 +28,13 @@ import picocli.CommandLine.Spec;
                     + " --members 0=alpha:5710,1=beta:5710,2=gamma:5710",
             "Clients connect with --connect cluster:LIST; nothing has to be registered again."
         })
-final class ClusterAdopt implements Runnable {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+final class ClusterAdopt extends AdoptionCommand {
     @Option(
             names = "--from",
             paramLabel = "DIR",
             required = true,
             description = "Data directory of the stopped server or of a stopped member, or a backup.")
     private Path from = Path.of("");
-
-    @Option(
-            names = {"-d", "--dir"},
-            paramLabel = "DIR",
-            required = true,
-            description = "Parent of the new data directories; without --members, the server's data directory itself.")
-    private Path to = Path.of("");
-
-    @Option(
-            names = "--members",
-            paramLabel = "LIST",
-            description =
-                    "All members of the new cluster, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: a standalone server.")
-    private @Nullable String members;
 
     @Option(
             names = "--config",
@@ -67,38 +50,18 @@ final class ClusterAdopt implements Runnable {
                     "Secrets that the clients use. Default: 'secrets' in --from; otherwise new ones are generated.")
     private @Nullable Path secrets;
 
-    @Option(
-            names = "--certificates",
-            paramLabel = "DIR",
-            description =
-                    "Where the old certificates or the CA are: the output of 'init --tls', or a data directory. Default: beside"
-                            + " --from, --config and --secrets.")
-    private @Nullable Path certificates;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
     ClusterAdopt() {}
 
     @Override
     public void run() {
-        final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parseNew(members);
-        final Adoption adoption = new Adoption(
-                Adoption.Source.ORIGINAL,
-                from,
-                to,
-                endpoints,
-                configuration,
-                secrets,
-                certificates,
-                Invocation.of(spec).overrides());
+        final Adoption adoption = adoption(Adoption.Source.ORIGINAL, from, configuration, secrets);
         final Adoption.Adopted adopted = adoption.run(Invocation.of(spec).terminal()::error);
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(adopted.json()));
             return;
         }
-        adopted.lines(endpoints != null).forEach(terminal::line);
+        adopted.lines(members != null).forEach(terminal::line);
         terminal.line("Never restart the server or cluster of " + from + ": both would allocate the same space.");
     }
 }

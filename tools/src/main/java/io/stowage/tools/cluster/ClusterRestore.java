@@ -25,30 +25,13 @@ import picocli.CommandLine.Spec;
             "One server:  stowage cluster restore --from BACKUP --secrets FILE --dir NEW",
             "Members:     the same with --members 0=alpha:5710,1=beta:5710,2=gamma:5710"
         })
-final class ClusterRestore implements Runnable {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+final class ClusterRestore extends AdoptionCommand {
     @Option(
             names = "--from",
             paramLabel = "BACKUP",
             required = true,
             description = "Directory of 'cluster backup', or a copy of the data directory of a server or of a member.")
     private Path from = Path.of("");
-
-    @Option(
-            names = {"-d", "--dir"},
-            paramLabel = "DIR",
-            required = true,
-            description = "Parent of the new data directories; without --members, the server's data directory itself.")
-    private Path to = Path.of("");
-
-    @Option(
-            names = "--members",
-            paramLabel = "LIST",
-            description =
-                    "All members of the new cluster, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: a standalone server.")
-    private @Nullable String members;
 
     @Option(
             names = "--config",
@@ -63,31 +46,11 @@ final class ClusterRestore implements Runnable {
                     "Secrets of the old server or of a member. Default: 'secrets' in the backup; otherwise new ones are generated.")
     private @Nullable Path secrets;
 
-    @Option(
-            names = "--certificates",
-            paramLabel = "DIR",
-            description =
-                    "Where the old certificates or the CA are: the output of 'init --tls', or a data directory. Default: beside"
-                            + " --from, --config and --secrets.")
-    private @Nullable Path certificates;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
-
     ClusterRestore() {}
 
     @Override
     public void run() {
-        final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parseNew(members);
-        final Adoption adoption = new Adoption(
-                Adoption.Source.BACKUP,
-                from,
-                to,
-                endpoints,
-                configuration,
-                secrets,
-                certificates,
-                Invocation.of(spec).overrides());
+        final Adoption adoption = adoption(Adoption.Source.BACKUP, from, configuration, secrets);
         final Adoption.Adopted restored = adoption.run(Invocation.of(spec).terminal()::error);
         final boolean hasNewSecrets = adoption.knownSecrets() == null;
         final Terminal terminal = Invocation.of(spec).terminal();
@@ -97,7 +60,7 @@ final class ClusterRestore implements Runnable {
             terminal.line(Json.line(page));
             return;
         }
-        restored.lines(endpoints != null).forEach(terminal::line);
+        restored.lines(members != null).forEach(terminal::line);
         if (hasNewSecrets) {
             terminal.line("The secrets are new: distribute them to all clients, or restore again with --secrets FILE.");
         }

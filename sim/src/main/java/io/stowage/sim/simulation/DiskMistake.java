@@ -1,4 +1,4 @@
-package io.stowage.sim.disks;
+package io.stowage.sim.simulation;
 
 /** A deliberate error in a {@link DiskSimulation}, to show that its invariant can fail. */
 public enum DiskMistake {
