@@ -1,8 +1,8 @@
 package io.stowage.sim.disks;
 
-import io.stowage.sim.simulation.DiskMistake;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.sim.simulation.Connection;
+import io.stowage.sim.simulation.DiskMistake;
 import io.stowage.sim.simulation.EngineView;
 import io.stowage.sim.simulation.FrameFields;
 import io.stowage.sim.simulation.InvariantBroken;

@@ -1,6 +1,5 @@
 package io.stowage.sim.safety;
 
-import io.stowage.sim.simulation.DiskMistake;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.SpreadRow;
 import io.stowage.codecs.ReserveForAllocationDecoder;
@@ -11,6 +10,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
 import io.stowage.sim.simulation.Connection;
+import io.stowage.sim.simulation.DiskMistake;
 import io.stowage.sim.simulation.EngineView;
 import io.stowage.sim.simulation.FrameFields;
 import io.stowage.sim.simulation.InvariantBroken;

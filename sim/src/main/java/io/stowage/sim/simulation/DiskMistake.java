@@ -1,6 +1,6 @@
 package io.stowage.sim.simulation;
 
-/** A deliberate error in a {@link DiskSimulation}, to show that its invariant can fail. */
+/** A deliberate error in a {@code DiskSimulation}, to show that its invariant can fail. */
 public enum DiskMistake {
     NONE,
     /** The engine runs at feature level 2, which identifies chunks by their addresses. */

@@ -17,7 +17,6 @@ import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.scenario.ScenarioTarget;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -35,7 +34,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
  */
 public final class RestorableServer implements ScenarioTarget, ReplySink {
     public static final int FIRST_EM = 1;
-public static final int EMS_MAX = 6;
+    public static final int EMS_MAX = 6;
 
     private static final Limits LIMITS = new Limits(64, 128, 2, 256, EMS_MAX, 512, 512, 512);
     private static final long HOST = 0;

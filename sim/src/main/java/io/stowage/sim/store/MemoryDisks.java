@@ -37,7 +37,7 @@ public class MemoryDisks implements Disks {
         public boolean refusesWrites;
         public boolean refusesReads;
         public boolean reportsFailure;
-        public long bytes = 200 * Store.MIB;
+        public long bytes = 200L << 20;
 
         /** The size of the PERFORMANCE tier, or 0 if the disk has none. */
         public long fastBytes;

@@ -1,8 +1,8 @@
 package io.stowage.sim.disks;
 
-import io.stowage.sim.simulation.DiskMistake;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.sim.simulation.DiskMistake;
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.sim.simulation.SimulationResult;
 import java.util.List;

@@ -1,13 +1,10 @@
 package io.stowage.tools.cluster;
 
-import java.util.Map;
-import io.stowage.common.text.Json;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.tools.cli.Invocation;
-import io.stowage.tools.cli.Terminal;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -29,7 +26,8 @@ abstract class AdoptionCommand implements Runnable {
             paramLabel = "LIST",
             description =
                     "All members of the new cluster, as in 0=host0:5710,1=host1:5710,2=host2:5710. Default: a standalone server.")
-    @Nullable String members;
+    @Nullable
+    String members;
 
     @Option(
             names = "--certificates",
@@ -42,9 +40,13 @@ abstract class AdoptionCommand implements Runnable {
     @Option(names = "--json", description = "Print JSON.")
     boolean json;
 
-final Adoption adoption(final Adoption.Source source, final Path from, final @Nullable Path configuration, final @Nullable Path secrets) {
-final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parseNew(members);
-final Map<String, String> overrides = Invocation.of(spec).overrides();
-return new Adoption(source, from, to, endpoints, configuration, secrets, certificates, overrides);
-}
+    final Adoption adoption(
+            final Adoption.Source source,
+            final Path from,
+            final @Nullable Path configuration,
+            final @Nullable Path secrets) {
+        final MemberEndpoints endpoints = members == null ? null : MemberEndpoints.parseNew(members);
+        final Map<String, String> overrides = Invocation.of(spec).overrides();
+        return new Adoption(source, from, to, endpoints, configuration, secrets, certificates, overrides);
+    }
 }

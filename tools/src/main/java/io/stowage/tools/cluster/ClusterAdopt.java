@@ -1,15 +1,12 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.common.text.Json;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Terminal;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code stowage cluster adopt}: converts a server to a cluster, a cluster to one with other members, or a cluster to a

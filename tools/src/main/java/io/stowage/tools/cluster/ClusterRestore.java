@@ -1,16 +1,13 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.common.text.Json;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Terminal;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code stowage cluster restore}: creates the data directories of a server or a cluster from a backup. */
 @Command(
