@@ -332,7 +332,7 @@ class ExamplesTest {
                         new String[] {"daemon-1", "manager-5", "manager-2", "manager-40", "services"}) {
                     outputs.append(Files.exists(directory.resolve(name)) ? name + ": " + output(name) : "");
                 }
-                throw new AssertionError("waited in vain until " + what + "\n" + outputs);
+                throw new AssertionError("timed out waiting until " + what + "\n" + outputs);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }

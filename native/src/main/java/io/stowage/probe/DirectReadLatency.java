@@ -40,7 +40,7 @@ public final class DirectReadLatency {
     }
 
     /**
-     * Runs the measurement. Returns within {@link Context#durationLimitNs()} plus {@link Context#answerLimitNs()}, even
+     * Runs the measurement. Returns within {@link Context#durationLimitNs} plus {@link Context#answerLimitNs}, even
      * if the disk hangs; the measuring thread then ends once the disk responds.
      *
      * @param cancelled polled between reads on another thread; true ends the run with the samples so far

@@ -24,7 +24,7 @@ public final class PollingWaiter implements IdleStrategy {
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError("waited in vain until " + description);
+                throw new AssertionError("timed out waiting until " + description);
             }
             idle();
         }

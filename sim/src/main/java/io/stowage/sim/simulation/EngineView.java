@@ -74,7 +74,7 @@ public final class EngineView {
             long extentsOfTwo,
             long extentsOfThree) {}
 
-    public static final Tier[] TIERS = {Tier.CAPACITY, Tier.PERFORMANCE};
+    public static final List<Tier> TIERS = List.of(Tier.CAPACITY, Tier.PERFORMANCE);
     private static final Terms NOTHING = new Terms(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     private final UnaryOperator<byte[]> query;

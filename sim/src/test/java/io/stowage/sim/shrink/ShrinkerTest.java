@@ -69,7 +69,7 @@ class ShrinkerTest {
 
         // then
         assertThat(shrunk.scenario()).isEmpty();
-        assertThat(shrunk.note()).contains("shows only where the tables of extent managers and the disks are known");
+        assertThat(shrunk.note()).contains("can be checked only with the extent tables and disks");
         assertThat(shrunk.arguments()).contains("--mistake FORGOTTEN_SEGMENT");
         final String[] words = shrunk.arguments().split(" ", -1);
         assertThat(Integer.parseInt(words[3])).isLessThanOrEqualTo(steps);
