@@ -80,7 +80,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
         final RegistrationPacer pacer = new RegistrationPacer(sessions::size, System::nanoTime);
         this.adapter = new DatagramAdapter(
                 listener.link(), authorisation, clusterHigh, clusterLow, maxFrameLength, this, this, keepAlives, pacer);
-        this.turn = new FairTurn(() -> adapter.poll(FRAME_LIMIT), FRAME_LIMIT, System::nanoTime);
+        this.turn = new FairTurn(this::pollRequests, FRAME_LIMIT, System::nanoTime);
     }
 
     private static int capacity(final ClusterMemberContext ctx) {
@@ -211,12 +211,23 @@ public final class ChunkFeed implements RequestSink, JournalState {
             nextKeepAliveNs = nowNs + KEEP_ALIVE_INTERVAL_NS;
             open.keepAlive();
         }
+        return offerBatch(open) ? 1 : 0;
+    }
+
+    private boolean offerBatch(final MemberSession open) {
         if (batch.isEmpty() || !open.offer(batch.buffer(), batch.length())) {
-            return 0;
+            return false;
         }
         batch.clear();
         ctx.media().wakeups().driver().wake();
-        return 1;
+        return true;
+    }
+
+    /** Sends a batch that fills up at once, or it would end the turn. */
+    private int pollRequests() {
+        final int count = adapter.poll(FRAME_LIMIT);
+        final boolean isBlocked = count < FRAME_LIMIT && !batch.hasSpace(maxFrameLength / 2);
+        return isBlocked && session != null && offerBatch(session) ? count + adapter.poll(FRAME_LIMIT - count) : count;
     }
 
     private void openSession(final long nowNs) {
