@@ -137,7 +137,7 @@ final class StowageContender implements Contender {
         CloseHelper.closeAll(this::stopKeepAlives, cluster);
     }
 
-    /** Grows the fleet to 10,000 chunks, with the reports of 64 extent managers. The new ones send one keepalive. */
+    /** Grows the fleet to 10,000 chunks, whose reports fill 90 % of the default table. New ones send one keepalive. */
     void enlarge() {
         final int[] chunks = new int[10_000 - CHUNKS];
         final int each = chunks.length / 25;
@@ -147,7 +147,7 @@ final class StowageContender implements Contender {
                         Thread.ofPlatform().daemon()::start))
                 .toList()
                 .forEach(Wait::result);
-        for (int em = 64; em < 128; em++) {
+        for (int em = 80; em < 128; em++) {
             ReportingManagers.report(manager(em), chunks, new SleepingMillisIdleStrategy());
         }
     }
