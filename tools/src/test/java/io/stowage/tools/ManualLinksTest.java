@@ -37,6 +37,15 @@ class ManualLinksTest {
     }
 
     @Test
+    void shouldShowOnlyLinesOfTheFirstProgramInTheReadme() {
+        final String excerpt = read(ROOT.resolve("README.md")).replaceAll("(?s).*```java\n(.*?)```.*", "$1");
+        final String program = read(ROOT.resolve("examples/src/main/java/io/stowage/examples/FirstProgram.java"));
+        final List<String> lines = excerpt.lines().map(String::strip).toList();
+
+        assertThat(program.lines().map(String::strip)).containsSubsequence(lines);
+    }
+
+    @Test
     void shouldNoticeAMissingFileAndAMissingHeading(@TempDir final Path directory) throws IOException {
         final Path page = Files.writeString(
                 directory.resolve("a.md"), "# The `up` command\n[a](#the-up-command) [b](b.md) [c](a.md#down)");
