@@ -6,6 +6,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.HostPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,6 +56,7 @@ final class TlsTransportConnect implements TransportConnect {
         private final String text;
         private final Handshake handshake = new Handshake(context, identity);
         private @Nullable Future<InetSocketAddress> address;
+        private @Nullable InetAddress target;
         private TlsConnection.@Nullable Stream stream;
         private Handshake.Received received = Handshake.Received.NOTHING;
         private int unsentLength;
@@ -75,10 +77,16 @@ final class TlsTransportConnect implements TransportConnect {
 
         /** Advances this attempt, and returns whether its session is now open. */
         boolean poll(final long nowNs) {
-            if (stream == null && shouldRetry && nowNs - notBeforeNs >= 0) {
+            // Failed members may have returned while the first attempt at another one hangs.
+            final boolean isOverdue = nowNs - notBeforeNs >= DEAD_NS
+                    && attempts.stream().anyMatch(other -> other.failure == null && other.stream != null);
+            if (stream == null && (shouldRetry || isOverdue) && nowNs - notBeforeNs >= 0) {
                 open(nowNs);
             } else if (stream != null && isRefusedByFollower && nowNs - notBeforeNs >= 0) {
                 request(stream, nowNs);
+            } else if (stream != null
+                    && !Objects.equals(target, AddressCache.shared().address(name.getHostString(), 0))) {
+                abortIfDead(nowNs);
             }
             final TlsConnection.Stream open = stream;
             if (open == null) {
@@ -121,6 +129,7 @@ final class TlsTransportConnect implements TransportConnect {
                 return;
             }
             try {
+                target = found.getAddress();
                 stream = context.tls().open(name, found, identity.role() == Role.CHUNK);
                 request(stream, nowNs);
             } catch (final IOException unreachable) {

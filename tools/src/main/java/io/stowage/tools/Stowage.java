@@ -7,6 +7,7 @@ import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.cli.Version;
 import io.stowage.tools.connect.OptionConverters;
 import io.stowage.tools.settings.KeyCandidates;
+import java.security.Security;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.AutoComplete;
@@ -69,6 +70,9 @@ public final class Stowage implements Runnable, Invocation {
 
     /** Runs one command and ends the process with its status. */
     public static void main(final String[] args) {
+        // A member keeps its name when its address changes. The JVM reads these at its first lookup.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         ProcessOutput.install();
         System.exit(run(Terminal.ofProcess(), args));
     }

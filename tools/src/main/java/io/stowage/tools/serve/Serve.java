@@ -120,7 +120,6 @@ public final class Serve implements Runnable {
         if (afresh.length > 0) {
             throw new ParameterException(spec.commandLine(), "--afresh applies only to a standalone server");
         }
-        DnsCache.useShortTtl();
         final Terminal terminal = Invocation.of(spec).terminal();
         try (Running running = options.running();
                 StartupLock startup = StartupLock.acquire(directory);
