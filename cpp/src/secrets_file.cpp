@@ -44,7 +44,9 @@ std::vector<std::uint8_t> readSecret(const std::string &file, const std::string 
     if (stat(file.c_str(), &status) != 0 || !lines) {
         throw std::runtime_error("cannot read the secrets file " + file + ": " + std::strerror(errno));
     }
-    if ((status.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
+    // Kubernetes shares a Secret with a pod in this way: owned by root, and readable by the pod's group.
+    const bool isSharedByRoot = status.st_uid == 0 && (status.st_mode & 0777U) == (S_IRUSR | S_IRGRP);
+    if (!isSharedByRoot && (status.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
         throw std::runtime_error("the secrets file " + file + " may be used by others than its owner; run 'chmod 600 " +
                                  file + "', and create new secrets if they may have been read");
     }

@@ -43,6 +43,15 @@ TEST(SecretsFile, GivesTheFirstSecretOfARoleWhileSecretsAreChanged) {
     EXPECT_EQ(hex(stowage::readExtentManagerSecret(file.name).data(), 16), other);
 }
 
+TEST(SecretsFile, MayBeGroupReadableOnlyIfRootOwnsIt) {
+    const SecretsFile file("CHUNK=" + kSecret, 0440);
+    if (geteuid() == 0) {
+        EXPECT_EQ(stowage::readChunkSecret(file.name).size(), kSecret.size() / 2);
+        EXPECT_EQ(chown(file.name, 5707, 5707), 0);
+    }
+    EXPECT_THROW(stowage::readChunkSecret(file.name), std::runtime_error);
+}
+
 TEST(SecretsFile, IsRefusedWhereItIsOpenOrWrong) {
     EXPECT_THROW(stowage::readChunkSecret("/nowhere/secrets"), std::runtime_error);
     EXPECT_THROW(stowage::readChunkSecret(SecretsFile("CHUNK=" + kSecret, 0640).name), std::runtime_error);

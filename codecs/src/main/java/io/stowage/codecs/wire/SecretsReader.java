@@ -86,7 +86,10 @@ public final class SecretsReader {
             return;
         }
         final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-        if (!OWNER_ONLY.containsAll(permissions)) {
+        // Kubernetes shares a Secret with a pod in this way: owned by root, and readable by the pod's group.
+        final boolean isSharedByRoot = permissions.equals(PosixFilePermissions.fromString("r--r-----"))
+                && Files.getAttribute(file, "unix:uid").equals(0);
+        if (!isSharedByRoot && !OWNER_ONLY.containsAll(permissions)) {
             throw new IOException("the secrets file " + file + " has the mode "
                     + PosixFilePermissions.toString(permissions) + ", so that others may use it; run 'chmod 600 " + file
                     + "', and create new secrets if they may have been read");

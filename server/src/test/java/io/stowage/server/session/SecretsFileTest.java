@@ -90,6 +90,18 @@ class SecretsFileTest {
     }
 
     @Test
+    void shouldAcceptMode440OnlyIfRootOwnsTheFile() throws IOException {
+        write("OPERATOR=" + SECRET);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
+        if (Files.getAttribute(file, "unix:uid").equals(0)) {
+            assertThat(SecretsFile.read(file).of(Role.OPERATOR)).isNotNull();
+            Files.setAttribute(file, "unix:uid", 5707);
+        }
+
+        assertThatThrownBy(() -> SecretsFile.read(file)).hasMessageContaining("chmod 600");
+    }
+
+    @Test
     void shouldRefuseAFileThatOthersMayRead() throws IOException {
         for (final String mode : new String[] {"rw-r-----", "rw----r--", "rw--w----", "rwx------"}) {
             write("OPERATOR=" + SECRET);
