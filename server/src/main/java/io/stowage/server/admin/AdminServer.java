@@ -69,7 +69,7 @@ public final class AdminServer implements AutoCloseable {
         }
         try {
             final AdminServer server = new AdminServer(settings, routes);
-            LOGGER.info("metrics, health and readiness at {}", server.url());
+            LOGGER.info("{}health and readiness at {}", routes.containsKey("/") ? "metrics, " : "", server.url());
             return server;
         } catch (final IOException | RuntimeException e) {
             LOGGER.warn(
@@ -79,6 +79,13 @@ public final class AdminServer implements AutoCloseable {
                     e.getMessage());
             return null;
         }
+    }
+
+    /** Opens a listener for an orchestrator's health probes, on all addresses, unless {@code port} is 0. */
+    public static @Nullable AdminServer openProbes(final int port, final HostStatus status) {
+        return open(
+                port == 0 ? null : new AdminSettings("0.0.0.0", port, ""),
+                Map.of("/livez", Route.quick(_ -> live(status)), "/readyz", Route.quick(_ -> ready(status))));
     }
 
     /** Returns the routes by path. Over TLS any host name is accepted, because the certificate prevents DNS rebinding. */

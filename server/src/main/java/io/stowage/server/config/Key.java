@@ -89,6 +89,11 @@ public enum Key {
             text(""),
             "Additional host names under which browsers may request the console, such as a proxy's; comma-separated."
                     + " IP addresses, localhost and the endpoint's host are always allowed."),
+    ADMIN_PROBE_PORT(
+            "admin.probe-port",
+            count(0),
+            Range.of(port -> port >= 0 && port <= 65_535, "admin.probe-port must be from 0 to 65535"),
+            "TCP port that serves only /livez and /readyz, on all addresses and without authentication. 0: disabled."),
 
     TLS_ENDPOINT(
             "tls.endpoint",
@@ -284,6 +289,10 @@ public enum Key {
             "cluster.startup-canvass-timeout",
             millis(60_000),
             "How long starting members wait for all others before a majority continues without them."),
+    CLUSTER_BOOTSTRAP_NEEDS_ALL(
+            "cluster.bootstrap-needs-all",
+            bool(false),
+            "Whether empty members form a new cluster only if all members are running and empty. Otherwise a majority does."),
     CLUSTER_LOG_TERM_BYTES(
             "cluster.log-term-bytes",
             smallSize(64 << 20),

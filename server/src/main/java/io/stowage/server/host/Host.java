@@ -11,6 +11,7 @@ import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.audit.AuditLog;
 import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.config.Key;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.driver.MediaFilesWatch;
@@ -144,6 +145,10 @@ public final class Host {
         admin = AdminServer.open(ctx.admin(), pages);
         if (admin != null) {
             keep(admin);
+        }
+        final AdminServer probes = AdminServer.openProbes(ctx.config().smallNumber(Key.ADMIN_PROBE_PORT), status);
+        if (probes != null) {
+            keep(probes);
         }
     }
 

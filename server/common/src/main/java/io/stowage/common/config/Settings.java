@@ -156,6 +156,7 @@ public final class Settings {
         closed.put(Key.SERVER_ENDPOINT, "");
         closed.put(Key.SERVER_DATAGRAM_PORT, "none");
         closed.put(Key.ADMIN_ENDPOINT, "none");
+        closed.put(Key.ADMIN_PROBE_PORT, "0");
         closed.put(Key.TLS_ENDPOINT, "");
         closed.put(Key.MEDIA_AERON_DIRECTORY, "");
         closed.put(Key.MEDIA_EMBEDDED_DRIVER, "true");

@@ -15,6 +15,7 @@ import io.stowage.server.cluster.log.LossMarker;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.session.MemberCredentials;
+import io.stowage.server.config.Key;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.PeriodicTask;
@@ -147,9 +148,11 @@ final class PendingJoin {
             }
         }
         final Optional<String> duplicate = probe.duplicateAddress();
+        final boolean mayProceed = System.nanoTime() - startNs > ctx.elections().startupCanvassTimeoutNs()
+                && (rules.own().hasHistory() || !ctx.config().isTrue(Key.CLUSTER_BOOTSTRAP_NEEDS_ALL));
         return duplicate.isPresent()
                 ? new JoinRules.Wait("the end of another process that runs as this member, at " + duplicate.get())
-                : rules.decide(System.nanoTime() - startNs > ctx.elections().startupCanvassTimeoutNs());
+                : rules.decide(mayProceed);
     }
 
     private static String replying(final JoinRules rules) {
