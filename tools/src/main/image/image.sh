@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the container image and its Compose file. The image has the program, a Java runtime, and this machine's shell and C library. Nothing is
+# Makes the container image, its Compose file and its Helm chart. The image has the program, a Java runtime, and this machine's shell and C library. Nothing is
 # fetched. Called by the build: image.sh VERSION TIMESTAMP, in target, with JAVA_HOME.
 set -eu
 umask 022
@@ -32,7 +32,10 @@ install -m 644 lib/*.jar ../src/main/launcher/jvm.options ../../.mvn/find-jdk.sh
 copy() {
   [ ! -e "$1" ] || { mkdir -p "$root$(dirname "$1")" && cp -RL "$1" "$root$1"; }
 }
-copy /bin/sh
+# The utilities are for 'kubectl cp' and the chart's restore.sh.
+for program in sh gzip ls mkdir mv rm sleep sync tar; do
+  copy "/bin/$program"
+done
 find "$root" -type f \( -name '*.so' -o -perm -u+x \) -exec ldd {} + 2>/dev/null |
   sed -n 's/^[[:space:]]*\(.* => \)\{0,1\}\(\/[^ ]*\) (.*/\2/p' | sort -u | while read -r library; do
   case $library in "$PWD"/*) ;; *) copy "$library" ;; esac
@@ -134,3 +137,4 @@ root=image/oci
 pack "stowage-$version-image.tar" -c --owner=0 --group=0 blobs index.json manifest.json oci-layout
 rm -rf image
 sed "s/@VERSION@/$version/" ../src/main/image/compose.yaml >"stowage-$version-compose.yaml"
+sh ../src/main/image/chart.sh "$version" "$timestamp"

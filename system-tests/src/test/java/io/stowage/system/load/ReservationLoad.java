@@ -3,6 +3,7 @@ package io.stowage.system.load;
 import io.stowage.client.OperatorClient;
 import io.stowage.client.OperatorListener;
 import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
@@ -219,6 +220,12 @@ public final class ReservationLoad implements AutoCloseable {
         @Override
         public void onUnknown(final long correlationId) {
             unknown++;
+        }
+
+        /** Over TLS, a new leader means a new session. */
+        @Override
+        public void onConnected(final StowageClient session) {
+            space.onFailover();
         }
 
         @Override

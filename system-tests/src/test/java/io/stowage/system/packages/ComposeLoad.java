@@ -18,6 +18,7 @@ import io.stowage.system.load.AcknowledgedSpace;
 import io.stowage.system.load.BackgroundChunks;
 import io.stowage.system.load.FaultClients;
 import io.stowage.system.load.ReservationLoad;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The clients of {@link ComposeIT}, which run in a container on the members' network. The program takes commands from standard input,
+ * The clients of {@link ComposeIT} and {@link KubernetesIT}, which run in a container on the members' network. The program takes commands from standard input,
  * and answers each with a line that starts with {@code ok}.
  *
  * <ul>
@@ -65,8 +66,11 @@ final class ComposeLoad {
             IO.println("ok: reserving");
             final CompletableFuture<String> stop = CompletableFuture.supplyAsync(IO::readln);
             while (!stop.isDone()) {
-                load.run(load.replies() + ROUND_REPLIES);
+                // Short rounds, because an outage may last longer than one round is allowed to.
+                final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+                load.run(Integer.MAX_VALUE, () -> System.nanoTime() - endNs > 0);
             }
+            load.run(load.replies() + ROUND_REPLIES);
             load.awaitReplies();
             try (BlockingOperator operator = operator()) {
                 space.reconcile(operator, EM);
@@ -108,10 +112,14 @@ final class ComposeLoad {
 
     private static SessionContext session(final String client, final Role role) {
         final Path files = Path.of("/clients", client);
-        return new SessionContext()
-                .channel(Settings.ofFile(files.resolve(Settings.FILE)).string(Key.CLIENT_CONNECT))
-                .tls(new TlsConnector(new TlsFiles(
-                        files.resolve("ca.crt"), files.resolve("client.crt"), files.resolve("client.key"))))
+        final Path ca = files.resolve("ca.crt");
+        final SessionContext session = new SessionContext();
+        if (Files.exists(files.resolve("client.crt"))) {
+            session.tls(new TlsConnector(new TlsFiles(ca, files.resolve("client.crt"), files.resolve("client.key"))));
+        } else {
+            session.tls(new TlsConnector(new TlsFiles(ca, null, null))).secretsFile(files.resolve("secrets"));
+        }
+        return session.channel(Settings.ofFile(files.resolve(Settings.FILE)).string(Key.CLIENT_CONNECT))
                 .role(role)
                 .errorHandler(error -> System.err.println(client + ": " + error))
                 .connectTimeoutNs(FaultClients.TIMEOUT_NS);

@@ -52,6 +52,7 @@ class ReleaseIT {
                         "stowage-" + VERSION + "-1." + machine + ".rpm: OK",
                         "stowage-" + VERSION + "-linux-" + machine + ".tar.gz: OK",
                         "stowage-" + VERSION + "-compose.yaml: OK",
+                        "stowage-" + VERSION + "-chart.tgz: OK",
                         "stowage-" + VERSION + ".tar.gz: OK",
                         "stowage-" + VERSION + "-image.tar: OK",
                         "stowage-" + VERSION + ".cdx.json: OK");

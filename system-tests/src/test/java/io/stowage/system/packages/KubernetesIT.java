@@ -1,0 +1,312 @@
+package io.stowage.system.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.tools.cli.Version;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Operates the Helm chart on a real Kubernetes, with the commands of the manual. {@code -Dtests.kubernetes.steps=REGEX} selects the
+ * steps that follow the installation.
+ */
+@Timeout(value = 3_600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no image was built")
+@Tag("long")
+class KubernetesIT {
+    /** Lets five members fit on one node with two cores. */
+    private static final String SMALL =
+            " --set antiAffinityLabel=,resources.cpu=200m,resources.memory=1Gi,javaOptions=-XX:TieredStopAtLevel=1";
+
+    private static final String INSTALL = "helm install stowage $CHART" + SMALL;
+    private static final String UPGRADE = "helm upgrade stowage $CHART --reset-then-reuse-values";
+    private static final String UNINSTALL = "helm uninstall stowage --cascade foreground --wait";
+    private static final String MEMBERS = " pod -l app.kubernetes.io/component=member";
+    private static final String SECRETS = " secret -l app.kubernetes.io/component=credentials";
+
+    @Test
+    void shouldKeepAcknowledgedWritesThroughEveryProcedure(@TempDir final Path scratch) throws IOException {
+        try (KubernetesNode node = new KubernetesNode(scratch)) {
+            try {
+                install(node);
+                new Scenario(node, startLoad(node)).run();
+            } finally {
+                node.printDiagnostics();
+            }
+        }
+    }
+
+    private static void install(final KubernetesNode node) throws IOException {
+        node.run("""
+                kubectl create namespace storage
+                kubectl label namespace storage pod-security.kubernetes.io/enforce=restricted
+                kubectl config set-context --current --namespace storage
+                """);
+        assertThat(node.run("ip route show default")).isEmpty();
+        assertThat(node.run(manual("Install").replace(" --wait", SMALL + " --wait")))
+                .contains("encryption between them is on");
+        assertThat(node.run("kubectl exec stowage-0 -- sh -c 'read mtu </sys/class/net/eth0/mtu; echo $mtu'"))
+                .isEqualTo("1450");
+    }
+
+    private static Process startLoad(final KubernetesNode node) throws IOException {
+        node.run("""
+                sed "s|IMAGE|$IMAGE|" "$RESOURCES/application.yaml" | kubectl create -f -
+                kubectl wait --for condition=Ready pod/application --timeout 5m
+                kubectl cp "$CLASSES" application:/tmp/classes
+                """);
+        final long seed = new Random().nextLong();
+        System.out.println("seed " + seed);
+        return node.shell("kubectl exec -i application -- java -Dsun.net.inetaddr.ttl=1 -XX:TieredStopAtLevel=1"
+                        + " @/opt/stowage/lib/jvm.options -cp '/tmp/classes:/opt/stowage/lib/*' "
+                        + ComposeLoad.class.getName() + ' ' + seed + " 2>logs/load.log")
+                .start();
+    }
+
+    private static String manual(final String heading) throws IOException {
+        return Manual.codeBlock("operating/kubernetes.md", heading)
+                .replaceAll("(?<=stowage-)\\d+\\.\\d+\\.\\d+", Version.text())
+                .replace("registry.example.org", "localhost")
+                .replace("NAMESPACE", "storage")
+                .replace("NODE", "node");
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    private record Scenario(KubernetesNode node, Process load) {
+        void run() throws IOException {
+            final String credentials = credentials();
+            // The load sends no space reports.
+            node.run(stowage("config set RESTORE_WAIT_MS 0"));
+            node.run(stowage("pool create before-backup"));
+            step("refusals", this::refuseMistakes);
+            step("monitoring", this::scrape);
+            step("leader", () -> underWrites(() -> deletePods(" pod " + leader())));
+            step("all-pods", () -> underWrites(() -> deletePods(MEMBERS)));
+            step("volume", () -> underWrites(this::replaceLeader));
+            step("rollback", () -> underWrites(this::rollBack));
+            step("upgrade", () -> underWrites(this::upgrade));
+            step("reinstall", () -> underWrites(() -> node.run(UNINSTALL + "; " + INSTALL)));
+            step("restore", this::restore);
+            step("majority", this::loseMajority);
+            load.getOutputStream().close();
+            step("agents", this::runAgents);
+            assertThat(credentials()).isEqualTo(credentials);
+            step("resize", this::resize);
+        }
+
+        private static void step(final String name, final Action action) throws IOException {
+            if (name.matches(System.getProperty("tests.kubernetes.steps", ".*"))) {
+                final long startMs = System.currentTimeMillis();
+                action.run();
+                System.out.println(name + " passed in " + (System.currentTimeMillis() - startMs) / 1_000 + " s");
+            }
+        }
+
+        private void refuseMistakes() throws IOException {
+            node.run("helm lint --strict $CHART --set existingSecrets=true");
+            final Map<String, String> causes = Map.of(
+                    "members=5", "Change the number of members",
+                    "members=4", "must be one of 3, 5",
+                    "replicas=3", "'replicas' not allowed",
+                    "resources.memory=2m", "/resources/memory",
+                    "settings.journal.snyc=batch", "not a process setting",
+                    "settings.cluster.encryption=off", "set by the chart");
+            for (final Map.Entry<String, String> cause : causes.entrySet()) {
+                assertThat(node.refusal(UPGRADE + " --set " + cause.getKey())).contains(cause.getValue());
+            }
+            assertThat(node.refusal("helm template stowage $CHART")).contains("existingSecrets=true");
+            assertThat(node.refusal("helm template stowage $CHART --set existingSecrets=true,members=5"
+                            + " | kubectl apply --dry-run=server -f -"))
+                    .contains("updates to statefulset spec");
+            assertThat(node.run("kubectl exec stowage-0 -- ls /etc/stowage").lines())
+                    .containsExactly("ca.crt", "secrets", "stowage.conf", "tls.crt", "tls.key");
+
+            // With the default values, members do not share a node, and so two of these stay pending.
+            node.run("helm install other $CHART -n other --create-namespace");
+            node.await("kubectl -n other events", "didn't match pod anti-affinity rules");
+            node.run("helm uninstall other -n other");
+        }
+
+        /** Scrapes each member as the ServiceMonitor tells Prometheus to. */
+        private void scrape() throws IOException {
+            final String metrics = node.run("""
+                    helm template stowage $CHART --set existingSecrets=true,monitoring.enabled=true -s templates/monitoring.yaml |
+                      kubectl label --local -f - rendered=yes -o json | jq -s 'map({(.kind): .spec}) | add' >monitoring.json
+                    jq -r '.PrometheusRule.groups[].rules[].alert' monitoring.json
+                    field() { jq -r ".ServiceMonitor.endpoints[0].$1" monitoring.json; }
+                    secret() { kubectl get secret "$(field $1.name)" -o json | jq -r --arg key "$(field $1.key)" '.data[$key] | @base64d'; }
+                    secret tlsConfig.ca.secret >scrape.crt
+                    labels=$(jq -r '.ServiceMonitor.selector.matchLabels | to_entries | map(.key + "=" + .value) | join(",")' monitoring.json)
+                    for target in $(kubectl get endpointslices -l "$labels" -o json |
+                      jq -r --arg port "$(field port)" '.items[] | .endpoints[].addresses[0] + ":" + (.ports[] | select(.name == $port).port | tostring)'); do
+                      curl -fsS --cacert scrape.crt --oauth2-bearer "$(secret authorization.credentials)" \
+                        --connect-to "::$target" "$(field scheme)://$(field tlsConfig.serverName)/metrics"
+                    done
+                    """);
+            assertThat(metrics).contains("StowageHasNoLeader");
+            assertThat(metrics.lines().filter(line -> line.startsWith("stowage_ready ")))
+                    .hasSize(3);
+
+            final String pod = "curl -fsS http://" + addresses(" pod stowage-0");
+            assertThat(node.refusal(pod + ":5708/metrics")).contains("404");
+            assertThat(node.refusal(pod + ":5710/metrics")).contains("connect");
+        }
+
+        private void deletePods(final String pods) throws IOException {
+            final String before = addresses(pods);
+            node.run("kubectl delete" + pods);
+            awaitMembers(3);
+            assertThat(addresses(pods).lines())
+                    .doesNotContainAnyElementsOf(before.lines().toList());
+        }
+
+        private void replaceLeader() throws IOException {
+            final String pod = leader();
+            node.run(manual("Replace a member").replace("stowage-2", pod));
+            awaitMembers(3);
+            assertThat(node.run("kubectl logs " + pod)).contains("has fetched the state");
+        }
+
+        /** An update that cannot start must stop at its first member. */
+        private void rollBack() throws IOException {
+            final String others = addresses(" pod stowage-0 stowage-1");
+            node.run(UPGRADE + " --set settings.journal.sync=sometimes");
+            node.await("kubectl logs stowage-2", "sometimes");
+            assertThat(node.refusal("""
+                    echo '{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "stowage-0"}}' |
+                      kubectl create --raw /api/v1/namespaces/storage/pods/stowage-0/eviction -f -
+                    """)).contains("disruption budget");
+            node.run("helm rollback stowage --wait");
+            awaitMembers(3);
+            assertThat(addresses(" pod stowage-0 stowage-1")).isEqualTo(others);
+        }
+
+        private void upgrade() throws IOException {
+            node.run("ctr -n k8s.io images tag $IMAGE localhost/stowage:next");
+            node.run(manual("Upgrade").replace("--wait", "--set image.tag=next,settings.limits.pools=99 --wait"));
+            assertThat(node.run("kubectl get" + MEMBERS + " -o jsonpath={..spec.containers[0].image}")
+                            .split(" ", -1))
+                    .containsOnly("localhost/stowage:next");
+        }
+
+        private void restore() throws IOException {
+            underWrites(() -> backUp("stowage", "busy"));
+            // The load can verify only a backup that has all its writes.
+            backUp("stowage", "idle");
+            node.run(manual("Back up"));
+            node.run(stowage("pool create after-backup"));
+            node.run("cp -r backup foreign; sed -i 's/cluster-id = \"./cluster-id = \"x/' foreign/backup.conf");
+            assertThat(node.refusal(manual("Restore").replace(" backup", " foreign")))
+                    .contains("is a backup of cluster x");
+
+            node.run(manual("Restore"));
+
+            assertThat(node.run(stowage("pool list"))).contains("before-backup").doesNotContain("after-backup");
+            assertThat(node.run("kubectl exec stowage-1 -- sh -c 'ls /var/lib/stowage/before-*'"))
+                    .contains("archive");
+            underWrites(() -> {});
+        }
+
+        private void backUp(final String directory, final String job) throws IOException {
+            node.run(UPGRADE + " --set backup.claim=backups,backup.schedule=@yearly,backup.directory=" + directory);
+            node.run("kubectl create job " + job + " --from cronjob/stowage-backup;"
+                    + " kubectl wait --for condition=Complete --timeout 5m job/" + job);
+        }
+
+        private void loseMajority() throws IOException {
+            final String survivor = leader();
+            node.run("kubectl delete $(printf '%s\\n' {pvc/data-,pod/}stowage-{0,1,2} | grep -v " + survivor + ')');
+            node.await("kubectl logs -l app.kubernetes.io/component=member", "run 'stowage cluster restore'");
+            node.run(manual("Restore").replace(" backup", " pod/" + survivor));
+            underWrites(() -> {});
+        }
+
+        private void runAgents() throws IOException {
+            node.run("""
+                    install -d -o 5707 /var/lib/stowage-agent
+                    for disk in a 'b c'; do mount --mkdir -t tmpfs -o size=4g,uid=5707 none "/var/lib/disks/$disk"; done
+                    """);
+            node.run(manual("Agents")
+                    .replace(" topology.stowage.io/rack=rack-7", "")
+                    .replace("--wait", "--set agents.disks=/var/lib/disks"));
+            node.await("kubectl logs daemonset/stowage-agent -c location", "kubectl label node node topology.stowage");
+            node.run("kubectl label node node topology.stowage.io/rack=rack-7");
+            node.await("ls /var/lib/disks/b*", "stowage-chunk");
+            assertThat(node.run(stowage("node show node"))).contains("zone-a", "rack-7", "10201", "10202");
+
+            node.run("umount --lazy /var/lib/disks/a; chown 5707 /var/lib/disks/a");
+            node.run("kubectl delete pod -l app.kubernetes.io/component=agent");
+            node.await("kubectl logs daemonset/stowage-agent", "nothing is mounted at /var/lib/disks/a");
+            assertThat(node.run("ls /var/lib/disks/a")).isEmpty();
+        }
+
+        /** This also covers lost Secrets, and those of {@code stowage init}. */
+        private void resize() throws IOException {
+            backUp("last", "last");
+            node.run("rm -rf backup\n" + manual("Back up").replace(":stowage", ":last"));
+            node.run("helm get values stowage -o yaml >values.yaml; kubectl delete" + SECRETS);
+            assertThat(node.refusal(UPGRADE)).contains("stowage-member is missing");
+            node.run(UNINSTALL);
+            assertThat(node.refusal(INSTALL)).contains("the volume data-stowage-0 belongs to a cluster");
+
+            final String cluster = node.run("sed -n 's/^ *cluster-id = //p' backup/backup.conf");
+            node.run(manual("Credentials").replace("0 1 2", "0 1 2 3 4").replace("init", "init --cluster " + cluster));
+            node.run("kubectl create configmap stowage-restoring --from-literal restoring=true");
+            node.run(INSTALL + " -f values.yaml --set members=5,existingSecrets=true");
+            node.run(manual("Restore"));
+
+            awaitMembers(5);
+            assertThat(node.run(stowage("pool list"))).contains("before-backup");
+            assertThat(node.run(stowage("health"))).doesNotContain("CERTIFICATE");
+            backUp("five", "five");
+        }
+
+        /** Afterwards, the cluster must hold every reservation that was acknowledged since the installation. */
+        private void underWrites(final Action action) throws IOException {
+            ask("reserve");
+            action.run();
+            awaitMembers(3);
+            ask("verify");
+        }
+
+        private void ask(final String command) throws IOException {
+            load.outputWriter().append(command).append('\n').flush();
+            final String answer = load.inputReader().readLine();
+            System.out.println(command + ": " + answer);
+            assertThat(answer).as("%s", node.run("uniq logs/load.log | tail -n 12")).startsWith("ok");
+        }
+
+        private void awaitMembers(final int count) throws IOException {
+            final String status = "kubectl get" + MEMBERS + " -o jsonpath={..containerStatuses[0].";
+            node.await(status + "ready}", "true ".repeat(count).strip());
+            // The restart policy would hide a crash, or a kill by a probe.
+            assertThat(node.run(status + "restartCount}")).as("restarts").matches("[0 ]+");
+        }
+
+        private String addresses(final String pods) throws IOException {
+            return node.run("kubectl get" + pods + " --no-headers -o custom-columns=:status.podIP");
+        }
+
+        private String leader() throws IOException {
+            return "stowage-" + node.run(stowage("cluster leader --json") + " | jq .member");
+        }
+
+        private String credentials() throws IOException {
+            return node.run("kubectl get" + SECRETS + " -o json | jq -e '.items[].data' | sha256sum");
+        }
+
+        private static String stowage(final String command) {
+            return "kubectl exec stowage-0 -- stowage " + command + " --timeout 120";
+        }
+    }
+}

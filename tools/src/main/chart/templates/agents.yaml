@@ -1,0 +1,101 @@
+{{- if .Values.agents.nodeSelector }}
+{{- $labels := include "stowage.labels" (list . "agent") }}
+{{- $role := printf "stowage:%s:%s-agent" .Release.Namespace .Release.Name -}}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "stowage.metadata" (list . "-agent" "agent") | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $role }}
+  labels: {{ $labels }}
+rules:
+  - {apiGroups: [""], resources: [nodes], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ $role }}
+  labels: {{ $labels }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ quote $role }}}
+subjects:
+  - {kind: ServiceAccount, name: {{ .Release.Name }}-agent, namespace: {{ quote .Release.Namespace }}}
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  {{- include "stowage.metadata" (list . "-agent" "agent") | nindent 2 }}
+spec:
+  # An agent that exits at startup stops the update at its first node.
+  minReadySeconds: 20
+  selector:
+    matchLabels: {{ $labels }}
+  template:
+    metadata:
+      labels: {{ $labels }}
+    spec:
+      {{- include "stowage.pod" . | nindent 6 }}
+      {{- include "stowage.placement" .Values.agents | nindent 6 }}
+      serviceAccountName: {{ .Release.Name }}-agent
+      # Agents probe each other at their nodes' addresses.
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      terminationGracePeriodSeconds: 3
+      initContainers:
+        - name: location
+          {{- include "stowage.container" . | nindent 10 }}
+          command:
+            - sh
+            - -c
+            - java -XX:TieredStopAtLevel=1 -cp '/opt/stowage/lib/*' io.stowage.tools.agent.NodeLabels /account "$NODE" "$@" >/tmp/location
+            - sh
+            - {{ quote .Values.agents.zoneLabel }}
+            - {{ quote .Values.agents.rackLabel }}
+          env:
+            - {name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+          resources: &resources
+            requests: {cpu: 50m, memory: 256Mi}
+            limits: {memory: 512Mi}
+          volumeMounts:
+            - {name: account, mountPath: /account, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      containers:
+        - name: agent
+          {{- include "stowage.container" . | nindent 10 }}
+          command:
+            - sh
+            - -ec
+            - |
+              { read -r zone; read -r rack; } </tmp/location
+              for disk in "$DISKS"/*; do
+                case ${disk##*/} in '*' | lost+found) ;; *) set -- "$@" --chunk-dir "$disk" ;; esac
+              done
+              [ $# != 0 ] || { echo "$DISKS is empty: mount each disk at a subdirectory" >&2; exit 1; }
+              cd /etc/stowage
+              [ ! -e client.crt ] || set -- "$@" --tls-cert client.crt --tls-key client.key
+              exec stowage agent --config stowage.conf --secrets secrets --tls-ca ca.crt --zone "$zone" --rack "$rack" "$@"
+          env:
+            - {name: DISKS, value: {{ clean .Values.agents.disks | quote }}}
+            - {name: STOWAGE_AGENT_NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+            - {name: STOWAGE_AGENT_DATA_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
+          resources: *resources
+          volumeMounts:
+            - {name: state, mountPath: /var/lib/stowage}
+            - {name: credentials, mountPath: /etc/stowage, readOnly: true}
+            # With one volume for each disk, an unmounted disk would look like an empty replacement.
+            - {name: disks, mountPath: {{ clean .Values.agents.disks | quote }}, mountPropagation: HostToContainer}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        {{- include "stowage.volumes" (list . "agent") | nindent 8 }}
+        - name: state
+          hostPath: {path: /var/lib/{{ .Release.Name }}-agent, type: Directory}
+        - name: disks
+          hostPath: {path: {{ clean .Values.agents.disks | quote }}, type: Directory}
+        - name: account
+          projected:
+            sources:
+              - serviceAccountToken: {path: token}
+              - configMap: {name: kube-root-ca.crt}
+{{- end }}

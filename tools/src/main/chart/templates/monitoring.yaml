@@ -1,0 +1,31 @@
+{{- if .Values.monitoring.enabled }}
+{{- $secret := print .Release.Name "-read-only" }}
+{{- $metadata := include "stowage.metadata" (list . "" "monitoring") | fromYaml | merge (dict "labels" (.Values.monitoring.labels | default dict | deepCopy)) -}}
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata: {{ toJson $metadata }}
+spec:
+  # The alerts expect job="stowage".
+  jobLabel: app.kubernetes.io/name
+  selector:
+    matchLabels: {{ include "stowage.labels" (list . "member") }}
+  endpoints:
+    - port: tls
+      scheme: https
+      interval: 15s
+      # A pod keeps its name, but not its address.
+      relabelings:
+        - {action: replace, sourceLabels: [__meta_kubernetes_pod_name], targetLabel: instance}
+      tlsConfig:
+        # The members share one certificate.
+        serverName: {{ .Release.Name }}-0.{{ include "stowage.domain" . }}
+        ca: {secret: {name: {{ $secret }}, key: ca.crt}}
+      authorization:
+        credentials: {name: {{ $secret }}, key: token}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata: {{ toJson $metadata }}
+spec:
+  {{- .Files.Get "alerts.yml" | nindent 2 }}
+{{- end }}

@@ -1,0 +1,58 @@
+# See docs/operating/kubernetes.md.
+image:
+  repository: localhost/stowage
+  # Empty: the chart's version.
+  tag: ""
+  # Names of Secrets.
+  pullSecrets: []
+
+# These three cannot change after the installation. A cluster has 3 or 5 members.
+members: 3
+clusterDomain: cluster.local
+storage:
+  size: 25Gi
+  # Empty: the default storage class.
+  className: ""
+
+# true: you create the Secrets, and the chart never does. Required for 'helm template' and Argo CD.
+existingSecrets: false
+
+# Of each member. The memory is both request and limit, and includes shared memory. There is no CPU limit, because throttling causes elections.
+resources:
+  cpu: 500m
+  memory: 2Gi
+
+# Members never share a value of this node label. Empty: they may share a node, which suits only a trial.
+antiAffinityLabel: kubernetes.io/hostname
+# Of members and backups.
+nodeSelector: {}
+tolerations: []
+
+# The members' process settings, as in {upgrade: {level: hold}}.
+settings: {}
+
+# JVM options of the members.
+javaOptions: ""
+
+agents:
+  # Agents run on the nodes with these labels. Empty: no agents.
+  nodeSelector: {}
+  tolerations: []
+  # Each subdirectory of this directory on a node is one chunk.
+  disks: /mnt/stowage
+  # An agent does not start on a node that lacks one of these labels.
+  zoneLabel: topology.kubernetes.io/zone
+  rackLabel: topology.stowage.io/rack
+
+backup:
+  # An existing PersistentVolumeClaim. Empty: no backups.
+  claim: ""
+  # Within that volume. A restored cluster needs a new one.
+  directory: stowage
+  schedule: "17 * * * *"
+
+monitoring:
+  # Creates a ServiceMonitor and a PrometheusRule, which need the Prometheus Operator.
+  enabled: false
+  # The labels by which your Prometheus selects them.
+  labels: {}
