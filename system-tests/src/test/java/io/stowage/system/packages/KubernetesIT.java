@@ -283,7 +283,9 @@ class KubernetesIT {
             load.outputWriter().append(command).append('\n').flush();
             final String answer = load.inputReader().readLine();
             System.out.println(command + ": " + answer);
-            assertThat(answer).as("%s", node.run("uniq logs/load.log | tail -n 12")).startsWith("ok");
+            assertThat(answer)
+                    .as("%s", node.run("uniq logs/load.log | tail -n 12"))
+                    .startsWith("ok");
         }
 
         private void awaitMembers(final int count) throws IOException {

@@ -81,7 +81,8 @@ class HangingConnectIT {
                     .tls(new TlsConnector(new TlsFiles(null, null, null)))
                     .role(Role.OPERATOR)
                     .connectTimeoutNs(timeoutNs);
-            OperatorClient.connect(session, timeoutNs, new OperatorListener() {}).close();
+            OperatorClient.connect(session, timeoutNs, new OperatorListener() {})
+                    .close();
         }
     }
 }
