@@ -7,62 +7,116 @@ fail() {
   exit 1
 }
 
-setting() { # key; reads a configuration file
-  sed -n "s/^ *$1 *= *\"\{0,1\}\([^\"[:space:]]*\).*/\1/p"
+setting() { # key, without its section; reads a configuration file
+  sed -n "s/^ *[a-z.]*$1 *= *\"\{0,1\}\([^\"[:space:]]*\).*/\1/p"
 }
 
-[ $# = 2 ] || fail "usage: restore.sh RELEASE BACKUP-DIRECTORY, or restore.sh RELEASE pod/SURVIVING-MEMBER"
+# Sets the pod that runs the restore, and the directory that it reads.
+choose_source() {
+  local directory found
+  if [[ $source == pod/* ]]; then
+    IFS=/ read -r _ worker directory <<<"$source"
+    from=$volume/${directory:-data} from_configuration=/etc/stowage/stowage.conf
+    [[ $members == *"=$worker."* ]] || fail "$worker is not a member of $release"
+    [ -z "$serving" ] || kubectl exec "$worker" -- ls -d "$from/archive"
+  else
+    worker=${serving:-$release-0} from=$work/backup from_configuration=$work/backup/backup.conf
+    [ -f "$source/backup.conf" ] || fail "$source is not a backup: it has no backup.conf"
+    found=$(setting cluster-id <"$source/backup.conf")
+    [ "$found" = "$cluster" ] ||
+      fail "$source is a backup of cluster $found, but $release is cluster $cluster; see 'Credentials' in docs/operating/kubernetes.md"
+    echo "The backup's files are dated $(date -r "$source/backup.conf")."
+  fi
+}
+
+confirm() {
+  local answer
+  echo "This cluster is serving, and will lose every change that $source lacks. Type '$release' to continue:"
+  read -r answer || true
+  [ "$answer" = "$release" ] || fail "not confirmed; nothing was changed"
+}
+
+# Runs once, because the directories of separate restores cannot form a cluster.
+prepare() {
+  kubectl exec "$worker" -- sh -c "rm -rf $work && mkdir -m 700 $work $work/backup"
+  [[ $source == pod/* ]] || COPYFILE_DISABLE=1 tar -czf - -C "$source" . | kubectl exec -i "$worker" -- tar -xzf - -C "$from"
+  kubectl exec "$worker" -- stowage cluster restore --from "$from" --config "$from_configuration" --secrets /etc/stowage/secrets \
+    --dir "$work/new" --members "$members" | grep -E '^(state|Revocations|Repeat) '
+}
+
+restart_pods() {
+  kubectl delete pod -l "$selector" --timeout 3m ||
+    fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes.md"
+}
+
+stop_members() {
+  kubectl create configmap "$marker" --from-literal restoring=true --dry-run=client -o yaml | kubectl apply -f -
+  advice="The members stay stopped, with their data unchanged. Run this again, or start them: kubectl delete configmap $marker; kubectl delete pod -l $selector"
+  restart_pods
+  SECONDS=0
+  for id in $ids; do
+    until kubectl exec "$release-$id" -- sh -c "test -n \"\$RESTORING\"" 2>/dev/null; do
+      [ $SECONDS -lt 600 ] || fail "the pod $release-$id does not start; see 'kubectl describe pod $release-$id'"
+      sleep 2
+    done
+  done
+}
+
+distribute() {
+  for id in $ids; do
+    kubectl exec "$worker" -- tar -I 'gzip -1' -cf - -C "$work/new/member-$id" archive cluster |
+      kubectl exec -i "$release-$id" -- sh -ec "rm -rf $work/data; mkdir -p -m 700 $work/data; tar -xzf - -C $work/data; sync -f $work"
+  done
+}
+
+# The annotation commits the restore: from then on, a rerun only repeats this function.
+swap() {
+  advice="Do not start the members, which may have different states. Run this again."
+  kubectl annotate --overwrite configmap "$marker" "swapping=$old"
+  for id in $ids; do
+    kubectl exec "$release-$id" -- sh -ec "cd $volume
+      if [ -e $work/data ]; then [ ! -e data ] || mv -T data $old; mv -T $work/data data; fi
+      rm -rf $work; sync -f ."
+  done
+}
+
+[ $# = 2 ] || fail "usage: restore.sh RELEASE BACKUP-DIRECTORY, or restore.sh RELEASE pod/MEMBER[/before-TIME]"
 release=$1 source=$2
 selector=app.kubernetes.io/instance=$release,app.kubernetes.io/component=member
+marker=$release-restoring
 volume=/var/lib/stowage
 work=$volume/restoring
-old=$volume/before-$(date -u +%Y%m%dT%H%M%SZ)
-
 configuration=$(kubectl get secret "$release-member" -o 'go-template={{index .data "stowage.conf" | base64decode}}')
-cluster=$(setting '[a-z.]*cluster-id' <<<"$configuration")
-members=$(setting '[a-z.]*members' <<<"$configuration")
+cluster=$(setting cluster-id <<<"$configuration")
+members=$(setting members <<<"$configuration")
 ids=$(tr , '\n' <<<"$members" | cut -d = -f 1)
+serving=$(kubectl get pod -l "$selector" -o 'custom-columns=:metadata.name,:status.conditions[?(@.type=="Ready")].status' | sed -n 's/ *True$//p' | tail -n 1)
+old=$(kubectl get configmap "$marker" --ignore-not-found -o 'jsonpath={.metadata.annotations.swapping}')
+echo "Cluster $cluster, in the namespace $(cut -d . -f 3 <<<"$members") of the context $(kubectl config current-context)."
 
-if [[ $source == pod/* ]]; then
-  worker=${source#pod/} from=$volume/data
-  [[ $members == *"=$worker."* ]] || fail "$worker is not a member of $release"
+advice="No member was stopped or changed."
+trap 'echo "restore: not finished. $advice" >&2' EXIT
+if [ -n "$old" ]; then
+  echo "Finishing an interrupted restore, with the state that it copied. $source is not read."
 else
-  worker=$release-0 from=$work/backup
-  [ -f "$source/backup.conf" ] || fail "$source is not a backup: it has no backup.conf"
-  found=$(setting '[a-z.]*cluster-id' <"$source/backup.conf")
-  [ "$found" = "$cluster" ] ||
-    fail "$source is a backup of cluster $found, but $release is cluster $cluster; see 'Credentials' in docs/operating/kubernetes.md"
+  old=before-$(date -u +%Y%m%dT%H%M%SZ)
+  choose_source
+  [ -z "$serving" ] || confirm
+  if [[ -n $serving && $source != pod/* ]]; then
+    # A damaged backup must not cause an outage.
+    prepare
+    stop_members
+  else
+    stop_members
+    prepare
+  fi
+  distribute
 fi
-
-echo "Stopping the members of cluster $cluster."
-advice="Their data is unchanged. Run this again, or start them with: kubectl delete configmap $release-restoring; kubectl delete pod -l $selector"
-kubectl create configmap "$release-restoring" --from-literal restoring=true --dry-run=client -o yaml | kubectl apply -f -
-trap 'echo "restore: not finished, and the members stay stopped. $advice" >&2' EXIT
-kubectl delete pod -l "$selector"
-SECONDS=0
-for id in $ids; do
-  until kubectl exec "$release-$id" -- sh -c "test -n \"\$RESTORING\"" 2>/dev/null; do
-    [ $SECONDS -lt 600 ] || fail "the pod $release-$id does not start; see 'kubectl describe pod $release-$id'"
-    sleep 2
-  done
-  kubectl exec "$release-$id" -- sh -c "rm -rf $work && mkdir -m 700 $work $work/backup $work/data"
-done
-
-# Restore once, because the directories of separate restores cannot form a cluster.
-[[ $source == pod/* ]] || COPYFILE_DISABLE=1 tar -czf - -C "$source" . | kubectl exec -i "$worker" -- tar -xzf - -C "$from"
-kubectl exec "$worker" -- stowage cluster restore --from "$from" --dir $work/new --members "$members" --secrets /etc/stowage/secrets |
-  sed -n '/^state /p'
-for id in $ids; do
-  kubectl exec "$worker" -- tar -I 'gzip -1' -cf - -C "$work/new/member-$id" archive cluster |
-    kubectl exec -i "$release-$id" -- sh -c "tar -xzf - -C $work/data && sync -f $work"
-done
-
-advice="Some may have the restored state already, so run this again."
-for id in $ids; do
-  kubectl exec "$release-$id" -- sh -ec "[ ! -e $volume/data ] || mv -T $volume/data $old; mv -T $work/data $volume/data; rm -r $work; sync -f $volume"
-done
-kubectl delete configmap "$release-restoring"
-kubectl delete pod -l "$selector"
+swap
+kubectl delete configmap "$marker"
+advice="The state is restored. Start the members: kubectl delete pod -l $selector"
+restart_pods
 trap - EXIT
-echo "Restored. Each member's old data is in $old; delete it when you no longer need it."
+echo "Restored. Scheduled backups fail until you set a new backup.directory."
+echo "Each member's old data stays in $volume/$old. To return to it, restore from pod/LAST-LEADER/$old."
 kubectl rollout status "statefulset/$release" --timeout 10m

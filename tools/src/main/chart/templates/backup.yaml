@@ -56,7 +56,8 @@ spec:
         - name: files
           {{- include "stowage.container" . | nindent 10 }}
           command: [sleep, infinity]
-          workingDir: /backups
+          env:
+            - {name: BACKUP, value: /backups/{{ .Values.backup.directory }}}
           resources:
             requests: {cpu: 10m}
             limits: {memory: 64Mi}

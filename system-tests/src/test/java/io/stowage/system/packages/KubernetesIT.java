@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KubernetesIT {
     /** Lets five members fit on one node with two cores. */
     private static final String SMALL =
-            " --set antiAffinityLabel=,resources.cpu=200m,resources.memory=1Gi,javaOptions=-XX:TieredStopAtLevel=1";
+            " --set antiAffinityLabel=,resources.cpu=200m,javaOptions=-XX:TieredStopAtLevel=1";
 
     private static final String INSTALL = "helm install stowage $CHART" + SMALL;
     private static final String UPGRADE = "helm upgrade stowage $CHART --reset-then-reuse-values";
@@ -95,7 +95,7 @@ class KubernetesIT {
             step("volume", () -> underWrites(this::replaceLeader));
             step("rollback", () -> underWrites(this::rollBack));
             step("upgrade", () -> underWrites(this::upgrade));
-            step("reinstall", () -> underWrites(() -> node.run(UNINSTALL + "; " + INSTALL)));
+            step("reinstall", () -> underWrites(this::reinstall));
             step("restore", this::restore);
             step("majority", this::loseMajority);
             load.getOutputStream().close();
@@ -199,6 +199,11 @@ class KubernetesIT {
                     .containsOnly("localhost/stowage:next");
         }
 
+        private void reinstall() throws IOException {
+            node.run("helm get values stowage -o yaml >values.yaml; " + UNINSTALL);
+            node.run(INSTALL + " -f values.yaml");
+        }
+
         private void restore() throws IOException {
             underWrites(() -> backUp("stowage", "busy"));
             // The load can verify only a backup that has all its writes.
@@ -208,8 +213,15 @@ class KubernetesIT {
             node.run("cp -r backup foreign; sed -i 's/cluster-id = \"./cluster-id = \"x/' foreign/backup.conf");
             assertThat(node.refusal(manual("Restore").replace(" backup", " foreign")))
                     .contains("is a backup of cluster x");
+            final String pods = addresses(MEMBERS);
+            assertThat(node.refusal("stowage/restore.sh stowage backup </dev/null"))
+                    .contains("not confirmed");
+            node.run("cp -r backup cut; truncate -s 1000 cut/snapshots/*");
+            assertThat(node.refusal("stowage/restore.sh stowage cut <<<stowage"))
+                    .contains("is damaged");
+            assertThat(addresses(MEMBERS)).isEqualTo(pods);
 
-            node.run(manual("Restore"));
+            node.run("exec <<<stowage\n" + manual("Restore"));
 
             assertThat(node.run(stowage("pool list"))).contains("before-backup").doesNotContain("after-backup");
             assertThat(node.run("kubectl exec stowage-1 -- sh -c 'ls /var/lib/stowage/before-*'"))
@@ -227,7 +239,13 @@ class KubernetesIT {
             final String survivor = leader();
             node.run("kubectl delete $(printf '%s\\n' {pvc/data-,pod/}stowage-{0,1,2} | grep -v " + survivor + ')');
             node.await("kubectl logs -l app.kubernetes.io/component=member", "run 'stowage cluster restore'");
-            node.run(manual("Restore").replace(" backup", " pod/" + survivor));
+            final String restore = "exec <<<stowage\n" + manual("Restore").replace(" backup", " pod/" + survivor);
+            // The connection is lost when two members have their new state.
+            assertThat(node.refusal("""
+                    kubectl() { [[ $* != 'exec stowage-2 '*'mv -T'* ]] && command kubectl "$@"; }
+                    export -f kubectl
+                    """ + restore)).contains("Do not start the members");
+            assertThat(node.run(restore)).contains("Finishing an interrupted restore");
             underWrites(() -> {});
         }
 
@@ -253,7 +271,7 @@ class KubernetesIT {
         /** This also covers lost Secrets, and those of {@code stowage init}. */
         private void resize() throws IOException {
             backUp("last", "last");
-            node.run("rm -rf backup\n" + manual("Back up").replace(":stowage", ":last"));
+            node.run("rm -rf backup\n" + manual("Back up"));
             node.run("helm get values stowage -o yaml >values.yaml; kubectl delete" + SECRETS);
             assertThat(node.refusal(UPGRADE)).contains("stowage-member is missing");
             node.run(UNINSTALL);

@@ -34,7 +34,8 @@ class SettingsTest {
 
         assertThat(settings.source(key)).isEqualTo("default");
         switch (key.kind()) {
-            case COUNT -> assertThat(Integer.signum(settings.count(key))).isEqualTo(key == Key.ADMIN_PROBE_PORT ? 0 : 1);
+            case COUNT ->
+                assertThat(Integer.signum(settings.count(key))).isEqualTo(key == Key.ADMIN_PROBE_PORT ? 0 : 1);
             case SIZE -> assertThat(settings.bytes(key)).isPositive();
             case DURATION -> assertThat(settings.nanos(key)).isNotNegative();
             case TRUTH -> assertThat(settings.isTrue(key)).isEqualTo(Boolean.parseBoolean(key.defaultText()));
