@@ -42,6 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the admin listener's HTTP endpoints: metrics, readiness, liveness and version. */
 @Timeout(300)
 class AdminPortTest {
+    private static final AdminSettings ADMIN = new AdminSettings("127.0.0.1", 0, "1.2.3");
+
     /** Counters that other tests cover, because they need a small disk, a cluster, or many concurrent requests. */
     private static final Set<ServerCounter> TESTED_ELSEWHERE = EnumSet.of(
             ServerCounter.DISK_FULL,
@@ -137,8 +139,8 @@ class AdminPortTest {
     @Test
     void shouldServeLivenessDespiteIdleConnections() throws IOException {
         final List<Socket> idleSockets = new ArrayList<>();
-        try (AdminServer admin = Objects.requireNonNull(
-                AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), new HostStatus()))) {
+        try (AdminServer admin =
+                Objects.requireNonNull(AdminServer.open(ADMIN, AdminServer.routes(new HostStatus(), ADMIN)))) {
             final URI live = URI.create(admin.url() + "/livez");
             for (int i = 0; i < 100; i++) {
                 idleSockets.add(new Socket(InetAddress.getLoopbackAddress(), live.getPort()));

@@ -46,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 class ClusterMetricsTest {
+    private static final AdminSettings ADMIN = new AdminSettings("127.0.0.1", 0, "1.2.3");
+
     private static final Path MANUAL = Path.of("..", "docs", "scenarios");
     private static final Path TEST_SCENARIOS = Path.of("src", "test", "resources", "metrics");
     private static final long PAUSE_NS = 20_000;
@@ -73,8 +75,8 @@ class ClusterMetricsTest {
             // Use a new admin listener each time: it caches the pool metrics for 100 times as long as they took to
             // compute.
             try (Engine engine = new Engine(Limits.small(), level);
-                    AdminServer server = Objects.requireNonNull(
-                            AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
+                    AdminServer server =
+                            Objects.requireNonNull(AdminServer.open(ADMIN, AdminServer.routes(status, ADMIN)))) {
                 logOf(scenario).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
                 final long figure = engine.position();
                 engine.memberStatusOfHost(reply -> reply.rowsCount(1)
@@ -107,7 +109,7 @@ class ClusterMetricsTest {
         status.leadsWhen(() -> true);
         try (Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
                 AdminServer server =
-                        Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
+                        Objects.requireNonNull(AdminServer.open(ADMIN, AdminServer.routes(status, ADMIN)))) {
             logOf(MANUAL.resolve("silent-chunk.jsonl")).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
             status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
 
@@ -180,7 +182,7 @@ class ClusterMetricsTest {
         status.leadsWhen(() -> true);
         try (Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
                 AdminServer server =
-                        Objects.requireNonNull(AdminServer.open(new AdminSettings("127.0.0.1", 0, "1.2.3"), status))) {
+                        Objects.requireNonNull(AdminServer.open(ADMIN, AdminServer.routes(status, ADMIN)))) {
             logOf(scenario).forEach(entry -> entry.applyTo(engine, ReplySink.NONE));
             status.cluster(new UUID(engine.clusterHigh(), engine.clusterLow()));
             return fetchPage(engine, server.url() + "/metrics").lines().toList();

@@ -16,7 +16,6 @@ public final class IpAddresses {
 
     private static final int IPV4_MULTICAST = 224;
     private static final int IPV6_MULTICAST = 0xFF;
-    private static final int MAX_PORT = 65_535;
     private static final int MAX_IPV4_LENGTH = 15;
     private static final Pattern IPV4_PARTS = Pattern.compile("[0-9]+(\\.[0-9]+){0,3}");
 
@@ -121,7 +120,7 @@ public final class IpAddresses {
 
     /** Returns whether a port number is in the range 1 to 65,535. */
     public static boolean isPort(final int port) {
-        return port > 0 && port <= MAX_PORT;
+        return port > 0 && port <= HostPort.MAX_PORT;
     }
 
     /**
@@ -130,8 +129,8 @@ public final class IpAddresses {
      * @throws IllegalArgumentException if it is below 0 or above 65,535.
      */
     public static int port(final int port) {
-        if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException(port + " is not a valid port; ports are from 1 to " + MAX_PORT);
+        if (port < 0 || port > HostPort.MAX_PORT) {
+            throw new IllegalArgumentException(port + " is not a valid port; ports are from 1 to " + HostPort.MAX_PORT);
         }
         return port;
     }

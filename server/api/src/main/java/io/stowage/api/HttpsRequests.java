@@ -11,10 +11,9 @@ import io.stowage.scenario.RequestLine;
 import io.stowage.scenario.ScenarioException;
 import io.stowage.server.session.AccessControl;
 import io.stowage.server.session.AuthenticatedClient;
+import io.stowage.server.session.ClientIdentity;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -161,12 +160,7 @@ final class HttpsRequests {
     }
 
     private static UUID digest(final String text) {
-        try {
-            final ByteBuffer sum =
-                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-            return new UUID(sum.getLong(), sum.getLong());
-        } catch (final NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        final ByteBuffer sum = ByteBuffer.wrap(ClientIdentity.sha256(text.getBytes(StandardCharsets.UTF_8)));
+        return new UUID(sum.getLong(), sum.getLong());
     }
 }

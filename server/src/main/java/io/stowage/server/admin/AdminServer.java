@@ -58,11 +58,6 @@ public final class AdminServer implements AutoCloseable {
      * @param settings the listener's settings, or null if it is disabled.
      * @return the server, or null if it is disabled or could not be opened.
      */
-    public static @Nullable AdminServer open(final @Nullable AdminSettings settings, final HostStatus status) {
-        return settings == null ? null : open(settings, routes(status, settings));
-    }
-
-    /** Opens the listener with routes that the TLS listener may share. */
     public static @Nullable AdminServer open(final @Nullable AdminSettings settings, final Map<String, Route> routes) {
         if (settings == null) {
             return null;

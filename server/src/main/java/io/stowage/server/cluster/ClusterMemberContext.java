@@ -10,11 +10,10 @@ import io.stowage.server.config.EncryptionMode;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.session.ClientIdentity;
 import io.stowage.server.session.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Objects;
 import java.util.UUID;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -244,12 +243,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     }
 
     private static long hash(final String text) {
-        try {
-            final byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return new UnsafeBuffer(digest).getLong(0);
-        } catch (final NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return new UnsafeBuffer(ClientIdentity.sha256(text.getBytes(StandardCharsets.UTF_8))).getLong(0);
     }
 
     @Override

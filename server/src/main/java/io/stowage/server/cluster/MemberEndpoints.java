@@ -33,7 +33,6 @@ public record MemberEndpoints(List<Member> members) {
     private static final int LOG = 2;
     private static final int CATCH_UP = 3;
     private static final int ARCHIVE = 4;
-    private static final int MAX_PORT = 65_535;
     private static final String EXAMPLE = "write them like 0=host0:5710,1=host1:5710,2=host2:5710";
 
     /**
@@ -158,7 +157,7 @@ public record MemberEndpoints(List<Member> members) {
             throw notAMember(part, text, String.valueOf(e.getMessage()));
         }
         final int id = number(part.substring(0, equals), 0, Integer.MAX_VALUE, "id", text);
-        final int port = number(Integer.toString(endpoint.port()), 1, MAX_PORT - PORTS + 1, "port", text);
+        final int port = number(Integer.toString(endpoint.port()), 1, HostPort.MAX_PORT - PORTS + 1, "port", text);
         return new Member(id, HostPort.bracketed(endpoint.host()), port);
     }
 
@@ -224,7 +223,7 @@ public record MemberEndpoints(List<Member> members) {
         final boolean isTaken = members.stream()
                 .anyMatch(other ->
                         other.host.equalsIgnoreCase(own.host) && port >= other.port && port < other.port + PORTS);
-        return isTaken || port > MAX_PORT ? NO_DATAGRAMS : port;
+        return isTaken || port > HostPort.MAX_PORT ? NO_DATAGRAMS : port;
     }
 
     /**

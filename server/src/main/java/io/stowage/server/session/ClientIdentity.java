@@ -131,7 +131,7 @@ public record ClientIdentity(
         return ByteBuffer.wrap(sha256(secret)).getLong();
     }
 
-    private static byte[] sha256(final byte[] bytes) {
+    public static byte[] sha256(final byte[] bytes) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (final NoSuchAlgorithmException impossible) {

@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * this class handles those that need parsing or a file lookup.
  */
 public final class ServerSettings {
-    private static final int MAX_PORT = 65_535;
-
     private ServerSettings() {}
 
     /** Returns the context of a standalone server. */
@@ -126,7 +124,7 @@ public final class ServerSettings {
             final int port = configured.equals("next")
                     ? Protocol.nextPort(HostPort.parseLenient(endpoint).port())
                     : Integer.parseInt(configured);
-            if (port >= 0 && port <= MAX_PORT) {
+            if (port >= 0 && port <= HostPort.MAX_PORT) {
                 return port;
             }
         } catch (final IllegalArgumentException noPort) {
@@ -134,7 +132,8 @@ public final class ServerSettings {
                 return StandaloneServer.Context.NO_DATAGRAMS;
             }
         }
-        throw settings.invalidValue(Key.SERVER_DATAGRAM_PORT, "write next, none, or a port from 1 to " + MAX_PORT);
+        throw settings.invalidValue(
+                Key.SERVER_DATAGRAM_PORT, "write next, none, or a port from 1 to " + HostPort.MAX_PORT);
     }
 
     private static int member(final Settings settings) {
