@@ -55,7 +55,7 @@ class UnreachablePeersTest {
         shell("ip link set lo up; ip link add near up type veth peer name far; ip link set far up;"
                 + "ip addr add 192.0.2.1/24 dev near; ip ntable change name arp_cache dev near retrans 3600000");
         for (final EncryptionMode mode : List.of(EncryptionMode.OFF, EncryptionMode.REQUIRED)) {
-            run(arguments[0], mode, "true", "ip neigh flush dev near nud all");
+            run(arguments[0], mode, "true", "ip -4 neigh flush dev near nud all");
             run(arguments[0], mode, "ip route add unreachable 192.0.2.2/31", "ip route del 192.0.2.2/31");
             run(
                     arguments[0],
@@ -106,8 +106,9 @@ class UnreachablePeersTest {
             transfer(log, followers[0], 1_000);
             final Publication openedDuringFault = aeron.addPublication(consensus.channel(), LOG);
 
-            shell(repair);
+            // First, or the driver would recreate the neighbour entries while they are flushed.
             addresses("add");
+            shell(repair);
             transfer(openedDuringFault, consensus, 1);
             assertThat(errors).as("one per socket and minute").hasSizeLessThan(12);
         }
