@@ -93,7 +93,7 @@ public final class ServerErrorLog implements AutoCloseable {
         }
     }
 
-    void record(final Throwable error) {
+    synchronized void record(final Throwable error) {
         count.incrementAndGet();
         handler.onError(firstOfKind(error));
     }
@@ -123,7 +123,7 @@ public final class ServerErrorLog implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         handler.close();
         IoUtil.unmap(mapped);
     }
