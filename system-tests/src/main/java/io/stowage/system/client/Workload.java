@@ -81,9 +81,10 @@ public final class Workload implements AutoCloseable {
 
     /** Adds up to 2 MiB of log a second, with long reservations that exclude every chunk. */
     public void startFiller() {
+        final String item = """
+                {"tier":"CAPACITY","provision":"THICK","replicas":1,"extents":1,"exclude":[1,2%s]}""".formatted(",3".repeat(15_000));
         final String request = """
-                {"command":"reserveForAllocation","em":4,"version":1,"items":[{"tier":"CAPACITY",
-                 "provision":"THICK","replicas":1,"extents":1,"exclude":[1,2%s]}]}""".formatted(",3".repeat(50_000));
+                {"command":"reserveForAllocation","em":4,"version":1,"items":[%1$s,%1$s,%1$s]}""".formatted(item);
         threads.add(Thread.ofPlatform().daemon().name("filler").start(() -> {
             try (Connection connection = tls()) {
                 while (isRunning) {
