@@ -54,6 +54,8 @@
           <sourceFileIncludes>
             <include>**/ChunkDirectory.java</include>
           </sourceFileIncludes>
+          <!-- In legacy mode the plugin passes no source path, and the other classes could not be resolved. -->
+          <additionalOptions>-sourcepath '${project.build.sourceDirectory}'</additionalOptions>
         </configuration>
       </plugin>
     </plugins>
