@@ -15,6 +15,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -52,9 +53,13 @@ final class SecureSetup implements AutoCloseable {
         this.fleet = fleet;
         this.scratch = scratch;
         this.agentDirectory = scratch.resolve("agent");
-        // The keeper lists the segments of every chunk, and reports a daemon that does not respond.
+        // The keeper fences and lists every chunk, and reports a daemon that does not respond.
         this.emptyDaemon = HttpServer.create(new InetSocketAddress(AGENT_IP, agentPort), 0, "/", exchange -> {
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, -1);
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+            if (exchange.getRequestURI().getPath().endsWith("/fence")) {
+                final String epoch = exchange.getRequestHeaders().getFirst("Epoch");
+                exchange.getResponseBody().write(Objects.requireNonNull(epoch).getBytes(StandardCharsets.UTF_8));
+            }
             exchange.close();
         });
         emptyDaemon.start();
