@@ -197,9 +197,9 @@ class MistakenInputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0=127.0.0.1:27020,1=127.0.0.1:27025,2=127.0.0.1:27030", "0=127.0.0.1:65531"})
-    void shouldRefuseNewMembersWithOnlyFivePorts(final String members) {
-        assertThat(Cli.run("init", "--dir", home(), "--members", members).errorLine(ExitCode.FAILED))
-                .contains("takes 6 ports");
-        assertThat(Path.of(home(), "member-0")).doesNotExist();
+    void shouldWarnAboutMembersWithOnlyFivePorts(final String members) {
+        assertThat(Cli.run("init", "--dir", home(), "--members", members).errorLine(0))
+                .contains("warning: ", "takes 6 ports");
+        assertThat(Path.of(home(), "member-0")).isDirectory();
     }
 }

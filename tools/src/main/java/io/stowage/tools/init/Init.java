@@ -103,13 +103,13 @@ public final class Init implements Runnable {
         final Path path = directory.create();
         if (members != null) {
             final MemberEndpoints endpoints = MemberEndpoints.parseNew(members);
-            // Restore and adopt accept such a list, because an existing cluster must be able to keep its addresses.
-            if (endpoints.datagramChannel().isEmpty()) {
-                throw new ToolException(
-                        "each member takes " + (MemberEndpoints.PORTS + 1)
-                                + " ports from its base port; leave that many before the next member on its host, and below 65536");
-            }
             initMembers(path, endpoints);
+            // Not an error: version 0.1 documented five ports, and such a cluster serves all other transports.
+            if (endpoints.datagramChannel().isEmpty()) {
+                final String warning = "warning: each member takes " + (MemberEndpoints.PORTS + 1)
+                        + " ports from its base port; one that lacks the last accepts no datagrams from chunks";
+                Invocation.of(spec).terminal().error(warning);
+            }
             return;
         }
         final Path configuration = LateSecrets.resolveDanglingLink(path.resolve(Settings.FILE));
