@@ -29,6 +29,15 @@ choose_source() {
   fi
 }
 
+# A backup is identified by its content, because its directory may be replaced between two runs.
+identify_source() {
+  if [ -f "$source/backup.conf" ]; then
+    (cd "$source" && find . -type f -exec cksum {} +) | LC_ALL=C sort | cksum
+  else
+    echo "$source"
+  fi
+}
+
 confirm() {
   local answer
   echo "This cluster is serving, and will lose every change that $source lacks. Type '$release' to continue:"
@@ -72,7 +81,7 @@ distribute() {
 # The annotation commits the restore: from then on, a rerun only repeats this function.
 swap() {
   advice="Do not start the members, which may have different states. Run this again."
-  kubectl annotate --overwrite configmap "$marker" "swapping=$old"
+  kubectl annotate --overwrite configmap "$marker" "swapping=$old" "source=$copied"
   for id in $ids; do
     kubectl exec "$release-$id" -- sh -ec "cd $volume
       if [ -e $work/data ]; then [ ! -e data ] || mv -T data $old; mv -T $work/data data; fi
@@ -96,10 +105,12 @@ echo "Cluster $cluster, in the namespace $(cut -d . -f 3 <<<"$members") of the c
 
 advice="No member was stopped or changed."
 trap 'echo "restore: not finished. $advice" >&2' EXIT
+wanted=$(identify_source)
 if [ -n "$old" ]; then
-  echo "Finishing an interrupted restore, with the state that it copied. $source is not read."
+  echo "Finishing an interrupted restore, with the state that it copied."
+  copied=$(kubectl get configmap "$marker" -o 'jsonpath={.metadata.annotations.source}')
 else
-  old=before-$(date -u +%Y%m%dT%H%M%SZ)
+  old=before-$(date -u +%Y%m%dT%H%M%SZ) copied=$wanted
   choose_source
   [ -z "$serving" ] || confirm
   if [[ -n $serving && $source != pod/* ]]; then
@@ -113,6 +124,11 @@ else
   distribute
 fi
 swap
+if [ "$copied" != "$wanted" ]; then
+  kubectl annotate configmap "$marker" swapping-
+  advice="The members stay stopped. Run this again with the source that you want."
+  fail "the interrupted restore had another source than $source. The members now have that state, and their earlier data is in pod/MEMBER/$old"
+fi
 kubectl delete configmap "$marker"
 advice="The state is restored. Start the members: kubectl delete pod -l $selector"
 restart_pods
