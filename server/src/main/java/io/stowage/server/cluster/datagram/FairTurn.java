@@ -35,7 +35,7 @@ final class FairTurn {
         do {
             count = poll.getAsInt();
             total += count;
-            endedNs = total >= fullBatch ? clock.nanoTime() : nowNs;
+            endedNs = total > 0 ? clock.nanoTime() : nowNs;
         } while (count == fullBatch && endedNs - deadlineNs < 0);
         return total;
     }

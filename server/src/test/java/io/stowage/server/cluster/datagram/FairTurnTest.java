@@ -11,11 +11,12 @@ class FairTurnTest {
     private final CachedNanoClock clock = new CachedNanoClock();
     private final FairTurn turn = new FairTurn(this::poll, 256, clock);
     private int queued;
+    private long pollNs = MS;
 
     private int poll() {
         final int count = Math.min(queued, 256);
         queued -= count;
-        clock.advance(MS);
+        clock.advance(pollNs);
         return count;
     }
 
@@ -38,5 +39,15 @@ class FairTurnTest {
         }
 
         assertThat(clock.nanoTime()).isEqualTo(2 * 100 * 5 * MS);
+    }
+
+    @Test
+    void shouldNotCountItsOwnWorkAsWaiting() {
+        queued = 10;
+        pollNs = 200 * MS;
+
+        turn.take();
+
+        assertThat(turn.isOverdue(clock.nanoTime())).isFalse();
     }
 }
