@@ -5,6 +5,7 @@
 #include "fake_tls_server.hpp"
 
 #include <stowage/extent_manager_client.hpp>
+#include <stowage_codecs/ReportSpaceEnd.h>
 #include <stowage_codecs/ReserveForAllocation.h>
 
 #include <poll.h>
@@ -321,6 +322,30 @@ TEST(ExtentManagerClient, TakesNothingOfHalfAFrame) {
         EXPECT_EQ(rig.reservationsArrived(), 1U);
         EXPECT_EQ(rig.grants, 0);
     }
+}
+
+TEST(ExtentManagerClient, WaitsLongerForALargeReport) {
+    Rig rig;
+    int failures = 0;
+    rig.server.answersReports = false;
+    rig.context.requestTimeout = 100ms;
+    rig.context.onReportFailed = [&](const stowage::Refusal &) { failures++; };
+    rig.client.emplace(rig.context);
+    for (stowage::Segment segment{1, {}, 100, 0}; segment.chunk <= 3 * 4096; segment.chunk++) {
+        rig.client->preload(segment);
+    }
+    rig.now += 5s;
+    EXPECT_TRUE(rig.await([&] {
+        return std::any_of(rig.server.frames.begin(), rig.server.frames.end(),
+                           [](const std::string &frame) { return frame[2] == stowage::codecs::ReportSpaceEnd::sbeTemplateId(); });
+    }));
+
+    rig.now += 250ms;
+    rig.step();
+    EXPECT_EQ(failures, 0);
+    rig.now += 100ms;
+    rig.step();
+    EXPECT_EQ(failures, 1);
 }
 
 TEST(ExtentManagerClient, DoesNotBlameTheServerForItsOwnPause) {

@@ -217,7 +217,11 @@ void FakeTlsServer::onFrame(std::string frame) {
         }
         case codecs::SessionKeepAlive::sbeTemplateId(): sendBytes(framed(frame)); break;
         case codecs::ConnectEm::sbeTemplateId(): sendBytes(framed(encoded<codecs::ConnectEmReply>(answer))); break;
-        case codecs::ReportSpaceEnd::sbeTemplateId(): sendBytes(framed(encoded<codecs::ReportSpaceReply>(answer))); break;
+        case codecs::ReportSpaceEnd::sbeTemplateId():
+            if (answersReports) {
+                sendBytes(framed(encoded<codecs::ReportSpaceReply>(answer)));
+            }
+            break;
         case codecs::ReservationsQuery::sbeTemplateId():
             sendBytes(framed(encoded<codecs::ReservationsReply>([&](auto &reply) {
                 answer(reply);

@@ -42,6 +42,7 @@ public:
     void cut();
 
     bool reads = true;
+    bool answersReports = true;
     bool speaksStowage = true;
     bool speaksOnlyTls12 = false;
     bool knowsNoLeader = false;

@@ -183,7 +183,11 @@ bool Reports::sendFragment(Time now) {
     fragments_.push_back(offer.request);
     rowsSent_ += count;
     state_ = state_ == State::End ? State::AwaitReply : rowsSent_ < rows_.size() ? State::Rows : State::End;
-    deadline_ = now + settings_.requestTimeout;
+    // Large reports wait behind each other, so one timeout could fail them all, and every retry too.
+    constexpr std::size_t kRowsPerTimeout = 4096;
+    constexpr std::size_t kMaxTimeouts = 24;
+    const auto extra = static_cast<int>(std::clamp<std::size_t>(rowsSent_ / kRowsPerTimeout, 1, kMaxTimeouts)) - 1;
+    deadline_ = now + settings_.requestTimeout + extra * std::min<std::chrono::nanoseconds>(settings_.requestTimeout, std::chrono::hours(1));
     return true;
 }
 
