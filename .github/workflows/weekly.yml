@@ -34,9 +34,10 @@ jobs:
         command: ${{ fromJSON(needs.list.outputs.commands) }}
     runs-on: ubuntu-24.04
     # The package tests need Debian 12. The fault tests need privileges for their loop devices and network namespaces.
+    # Nested containers need the host's cgroup controllers, and a /tmp that is not an overlay.
     container:
       image: debian:12
-      options: --privileged --init --shm-size 8g
+      options: --privileged --init --shm-size 8g --cgroupns host --volume /tmp
     timeout-minutes: 300
     env:
       FAULT_SUITE_REQUIRED: 'yes'
