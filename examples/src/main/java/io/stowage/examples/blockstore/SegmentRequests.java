@@ -1,6 +1,7 @@
 package io.stowage.examples.blockstore;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.SegmentFence;
 import io.stowage.codecs.Tier;
@@ -64,6 +65,10 @@ final class SegmentRequests implements Http.Handler {
     private synchronized byte[] serve(
             final HttpExchange request, final String manager, final String resource, final byte[] body)
             throws IOException {
+        // The periodic disk check comes too late: a write would go to the bare mount point, and a listing be empty.
+        if (!Files.exists(directory.resolve(ChunkIdentity.FILE))) {
+            throw new IOException("the disk of chunk " + chunk + " is missing from " + directory);
+        }
         final boolean isFast =
                 Tier.PERFORMANCE.name().equals(request.getRequestHeaders().getFirst("Tier"));
         final SegmentFiles files = isFast ? fastFiles : capacityFiles;

@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -67,6 +68,20 @@ class StorageDaemonTest {
                             .isTrue();
                 }
             }
+        }
+    }
+
+    @Test
+    void shouldNotWriteToTheMountPointOfAMissingDisk(@TempDir final Path directory) throws Exception {
+        try (LocalStore store = new LocalStore(directory, 1, "1G")) {
+            assertThat(accepts(store, "PUT", 1)).isTrue();
+            Files.move(store.disk(1), directory.resolve("unmounted"));
+            Files.createDirectory(store.disk(1));
+
+            for (final String method : List.of("PUT", "GET", "DELETE")) {
+                assertThat(accepts(store, method, 2)).as(method).isFalse();
+            }
+            assertThat(store.disk(1).resolve("thin")).doesNotExist();
         }
     }
 
