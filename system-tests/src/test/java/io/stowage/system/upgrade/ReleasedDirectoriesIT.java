@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.tools.Cli;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,7 +88,7 @@ class ReleasedDirectoriesIT {
                     .isEmpty();
 
             // when
-            if (mode != UpgradeLevelMode.HOLD) {
+            if (servers.level() >= FeatureLevel.V0_5) {
                 servers.run(NO_WAIT);
             }
             servers.run(FURTHER_COMMANDS);

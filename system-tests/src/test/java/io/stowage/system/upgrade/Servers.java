@@ -76,10 +76,19 @@ final class Servers implements AutoCloseable {
         awaitStatus("time", servingMs + MORE_THAN_A_TICK_MS);
     }
 
+    /** Returns the feature level in effect. */
+    int level() {
+        return status().get("level").intValue();
+    }
+
+    private JsonNode status() {
+        return Cli.parse(run("{\"command\":\"status\"}\n"));
+    }
+
     private JsonNode awaitStatus(final String field, final long minimum) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.TIMEOUT_SECONDS);
         while (System.nanoTime() - deadlineNs < 0) {
-            final JsonNode status = Cli.parse(run("{\"command\":\"status\"}\n"));
+            final JsonNode status = status();
             if (status.get(field).longValue() >= minimum) {
                 return status;
             }
