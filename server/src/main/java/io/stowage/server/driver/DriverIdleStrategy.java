@@ -17,8 +17,10 @@ public interface DriverIdleStrategy extends IdleStrategy {
         onActivity();
     }
 
-    /** Reports outgoing data, but no heartbeat. */
-    default void onSent(final int streamId) {}
+    /** Reports outgoing data, but no heartbeat. A stream sends one datagram per duty cycle, so more may wait. */
+    default void onSent(final int streamId) {
+        onActivity();
+    }
 
     /** Reports that data could not be sent, or was lost, so the driver should soon run again. */
     default void onRetryDue() {}
