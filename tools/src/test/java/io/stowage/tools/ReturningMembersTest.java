@@ -6,6 +6,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.config.Key;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.settings.ServerSettings;
@@ -153,8 +154,12 @@ class ReturningMembersTest {
     @Test
     @Order(3)
     void shouldReportUnresponsiveMembersAndWhenTheMajorityWasLost() {
-        // when
+        // given: no earlier election is still in progress
         final Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        final String driver = members.getFirst().context().media().aeronDirectoryName();
+        await(() -> isReady(0) && LeaderWatch.noLeaderSince(driver) == null, "it has no leader");
+
+        // when
         members.get(1).close();
         members.get(2).close();
         await(() -> !isReady(0), "it is ready without a majority");
