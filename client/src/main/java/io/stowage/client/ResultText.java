@@ -97,8 +97,9 @@ public final class ResultText {
         };
         return "extent table " + name + ' ' + problem
                 + (expected == 0 ? " (no table is recorded)" : " (expected " + TableVersions.format(expected) + ')')
-                + "; check the mount and start with the newest table. If that is lost, run 'stowage em accept-table "
-                + em + ' ' + name + "': extents that were created or moved since this table was current may be lost";
+                + "; check the mount and start with the newest table. If that is lost, rebuild it from the disks."
+                + " Only if you cannot, run 'stowage em accept-table " + em + ' ' + name
+                + "': extents that were created or moved since this table was current may be lost";
     }
 
     private static String ofResult(final ResultCode result) {
@@ -338,7 +339,7 @@ public final class ResultText {
                 ofRefusedTable("EM", reason, expected, found);
             case UNEXPLAINED_SEGMENTS ->
                 "chunk " + found + " holds segments that the table of extent manager " + expected
-                        + " does not account for; start it with its newest table, delete the segments if they are obsolete,"
+                        + " does not account for; start it with its newest table or a rebuilt one, delete the segments if they are obsolete,"
                         + " or disregard them with --ignore-unexplained";
             case LISTING_DISKS ->
                 "extent manager " + expected

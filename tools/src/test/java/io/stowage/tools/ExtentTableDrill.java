@@ -70,7 +70,7 @@ final class ExtentTableDrill {
                 .containsIgnoringWhitespaces(
                         "TABLE_REFUSED",
                         "9-00beef is outdated (expected 12-9f3a61)",
-                        "stowage em accept-table 7 9-00beef");
+                        "rebuild it from the disks; only if you cannot, 'stowage em accept-table 7 9-00beef");
         assertThat(run("em accept-table 7 9-beef --yes").errorLine(ExitCode.USAGE))
                 .contains("not a table name");
         assertThat(run("em accept-table 7 9-00beee --yes").errorLine(ExitCode.FAILED))

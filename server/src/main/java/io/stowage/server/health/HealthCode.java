@@ -267,11 +267,11 @@ public enum HealthCode {
             Level.WARN),
     TABLE_REFUSED(
             "An extent manager was started with an [outdated, foreign or empty table](../operating/extent-table.md), and refused. Nothing was changed.",
-            "check the mount and start it with its newest table; only if that is lost, 'stowage em accept-table EM NAME'",
+            "check the mount and start it with its newest table; if that is lost, rebuild it from the disks; only if you cannot, 'stowage em accept-table EM NAME'",
             Level.WARN),
     TABLE_SUSPECT(
             "The disks contradict an extent manager's table, so it is probably old or foreign. Until its restart, it deletes and overwrites nothing on its own.",
-            "restart it with its newest table; if this is the right one, restart it once repairs have ended and lost extents are deleted",
+            "restart it with its newest table, or rebuild that from the disks; if this is the right one, restart it once repairs have ended and lost extents are deleted",
             Level.ERROR),
     SHARDS_DIFFER(
             "Too few shards of some extents have the same generation. All are kept, and none is copied.",

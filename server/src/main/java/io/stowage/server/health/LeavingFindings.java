@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeavingFindings {
     private static final String UNEXPLAINED_HINT =
-            "keep the disks, and start the extent manager with its newest table; to give the segments up, remove the chunks with --ignore-unexplained";
+            "keep the disks, and start the extent manager with its newest table or a rebuilt one; to give the segments up, remove the chunks with --ignore-unexplained";
 
     /**
      * The time without progress after which a drain is stalled. Extent managers report once a minute, and a large

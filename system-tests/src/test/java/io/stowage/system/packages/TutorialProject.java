@@ -73,7 +73,7 @@ final class TutorialProject implements AutoCloseable {
         assertThat(directory.resolve("local/io/stowage/stowage-testkit")).isNotEmptyDirectory();
     }
 
-    /** Stores a text, loses a disk, and reads the text again after the rebuild and a kill. */
+    /** Stores a text, loses a disk, and reads the text again after the rebuild, a kill and the loss of the table. */
     void runOnJava21(final String launcher) throws Exception {
         assumeTrue(
                 System.getenv("JAVA21_HOME") != null,
@@ -106,8 +106,22 @@ final class TutorialProject implements AutoCloseable {
         }
 
         first.destroyForcibly().waitFor();
-        start("store", java("Store", channel, "again"));
+        final Process second = start("store", java("Store", channel, "again"));
         await("both texts are read", () -> output("store").lines().toList().containsAll(List.of("hello", "again")));
+
+        second.destroyForcibly().waitFor();
+        recoverTable(channel, replicas.getFirst().toString().replaceAll(".*@", ""));
+    }
+
+    private void recoverTable(final String channel, final String lostChunk) throws Exception {
+        Files.move(directory.resolve("table"), directory.resolve("lost-table"));
+        assertThat(java("Store", channel, "refused").run().out()).contains("rebuild it from the disks");
+        assertThat(java("Rebuild", channel).runChecked()).contains("found: 2", "did not answer: [" + lostChunk + ']');
+        java("Rebuild", channel, "apply", lostChunk).runChecked();
+        start("store", java("Store", channel, "recovered"));
+        await(
+                "all texts are read",
+                () -> output("store").lines().toList().containsAll(List.of("hello", "again", "recovered")));
     }
 
     private String line(final String prefix) {

@@ -26,6 +26,7 @@ class TutorialTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 directory + "/src/main/java/Allocate.java",
+                directory + "/src/main/java/Rebuild.java",
                 directory + "/src/test/java/StoreTest.java"));
         int lines = 0;
         for (final String name : List.of("DiskQueues", "Segments", "Store", "Daemon")) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** {@code stowage em accept-table}: lets an extent manager start with a table that was refused. */
 @Command(
         name = "accept-table",
-        description = "Let an extent manager start once with a refused table. Use it only if the newest table is lost.")
+        description = "Let an extent manager start once with a refused table, if the newest cannot be rebuilt.")
 final class AcceptTable extends ActionCommand {
     @Parameters(index = "0", paramLabel = "EM", description = "Extent manager id.")
     private int em;
@@ -54,8 +54,8 @@ final class AcceptTable extends ActionCommand {
             if (!force) {
                 requireRefused(operator, table);
             }
-            confirmation.require("Accept table " + table + " for extent manager " + em
-                    + "? Extents that were created or moved since it was current may be lost.");
+            confirmation.require("Accept table " + table + " for extent manager " + em + " instead of rebuilding it"
+                    + " from the disks? Extents that were created or moved since it was current may be lost.");
         }
         return printOutcome(
                 operator.command(() -> operator.client().acceptTable(em, version)),
