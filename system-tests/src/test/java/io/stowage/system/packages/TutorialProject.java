@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.faults.FreePorts;
 import io.stowage.faults.Subprocess;
+import io.stowage.sqlite.SqliteExtentTable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,12 +106,23 @@ final class TutorialProject implements AutoCloseable {
                     () -> Files.readString(replica).startsWith("\0".repeat(7) + "\1hello"));
         }
 
+        final String lostChunk = replicas.getFirst().toString().replaceAll(".*@", "");
+        await("the repair is saved", () -> isReplacedInTable(Integer.parseInt(lostChunk)));
         first.destroyForcibly().waitFor();
         final Process second = start("store", java("Store", channel, "again"));
         await("both texts are read", () -> output("store").lines().toList().containsAll(List.of("hello", "again")));
 
         second.destroyForcibly().waitFor();
-        recoverTable(channel, replicas.getFirst().toString().replaceAll(".*@", ""));
+        recoverTable(channel, lostChunk);
+    }
+
+    private boolean isReplacedInTable(final int chunk) throws IOException {
+        final Path copy = Files.createTempDirectory(directory, "backup").resolve("table");
+        SqliteExtentTable.backup(directory.resolve("table"), copy);
+        try (SqliteExtentTable table = SqliteExtentTable.openExisting(copy)) {
+            final List<Integer> chunks = table.extents().iterator().next().currentChunks();
+            return chunks.size() == 3 && !chunks.contains(chunk);
+        }
     }
 
     private void recoverTable(final String channel, final String lostChunk) throws Exception {
