@@ -38,9 +38,8 @@ record TableFiles(Path directory) {
 
     void requireDatabase() throws IOException {
         if (Files.isRegularFile(directory) || Files.notExists(database()) || Files.size(database()) == 0) {
-            final String advice = "check the path and its mount. If the table is lost, rebuild it from the disks";
-            throw new NoSuchFileException(
-                    directory.toString(), null, "not the directory of an extent table; " + advice);
+            final String reason = "not the directory of an extent table; check path and mount, or rebuild a lost table";
+            throw new NoSuchFileException(directory.toString(), null, reason);
         }
     }
 
