@@ -183,8 +183,10 @@ class OperatorsWeekIT {
             final Path old = scratch.resolve("old members");
             run("cluster backup --to " + backup);
             store.addNode();
-            store.request("PUT", "/later/24M/thick");
-            assertThat(store.daemons.getLast().files("thick")).isNotEmpty();
+            // The first volumes can get placements that were prefetched before the node joined.
+            for (int i = 0; store.daemons.getLast().files("thick").isEmpty(); i++) {
+                store.request("PUT", "/later" + i + "/4M/thick");
+            }
 
             for (int member = 0; member < fleet.size() - 1; member++) {
                 fleet.process(member).kill();
