@@ -233,6 +233,8 @@ class ConsolePicturesIT {
         closeSite();
         final ConsoleFixture fixture = keep(new ConsoleFixture(directory.resolve("site-" + System.nanoTime()), 1_024));
         fixture.set("EXTENT_BYTES", Workload.EXTENT_BYTES);
+        // The default is only seven of these large extents, by which a chunk can trail after random placement.
+        fixture.set("BALANCE_START_PPM", 150_000);
         fixture.set("REPOSITION_LIMIT_PER_CHUNK", 2);
         fixture.set("EM_SESSION_TIMEOUT_MS", 10_000);
         for (int n = 0; n < RACKS * NODES_PER_RACK; n++) {
