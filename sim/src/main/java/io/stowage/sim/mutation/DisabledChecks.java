@@ -16,13 +16,11 @@ final class DisabledChecks {
 
     private DisabledChecks() {}
 
-    /**
-     * Returns the bytecode edits that disable the simulator checks that could detect a fault before {@code invariant}
-     * does. Others, such as determinism and fencing, stay enabled.
-     */
+    /** Returns the bytecode edits that disable the checks that could detect a fault before {@code invariant} does. */
     static List<ClassEdit> allBut(final Invariant invariant) {
         final List<ClassEdit> edits = new ArrayList<>();
         edits.add(edit(PROTOCOL + "ReferenceModelCheck", "compare", Edit.returns(0)));
+        edits.add(edit("io.stowage.client.space.RowSum", "requireLeft/7", Edit.returns(0)));
         if (invariant != Invariant.S1) {
             edits.add(edit(PROTOCOL + "GroundTruth", "checkNeverUnderCounted/1", Edit.returns(0)));
             edits.add(edit(PROTOCOL + "GroundTruth", "checkNeverUnderCounted/2", Edit.returns(0)));
