@@ -245,6 +245,12 @@ void RepositionQueue::onRefused(Entry &entry, bool isNewlyLost) {
     }
     entry.state = State::Refused;
     waitFor(entry, result == ResultCode::NO_SLOT ? Wait::Slot : Wait::Space);
+    if (entry.reason == Reason::UNKNOWN_ZONE) {
+        // The zone was removed, and a preference must not block a rebuild or drain.
+        entry.preferZone = 0;
+        lineUp(entry);
+        return;
+    }
     if (entry.reason == Reason::MOVE_UPHILL || entry.reason == Reason::MOVE_LOWERS_SPREAD || result == ResultCode::NO_SOURCE ||
         result == ResultCode::UNKNOWN_CHUNK || result == ResultCode::MALFORMED || result == ResultCode::CONFLICT) {
         putIn(parked_, entry);

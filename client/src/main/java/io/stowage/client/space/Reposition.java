@@ -276,7 +276,7 @@ public final class Reposition {
     }
 
     /**
-     * Sets the extent's preferred zone, as given at its allocation.
+     * Sets the extent's preferred zone, as given at its allocation. The queue drops a zone that no longer exists.
      *
      * @param zone the zone id, or 0 for none.
      * @return this reposition.

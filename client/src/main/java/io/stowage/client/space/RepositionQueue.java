@@ -82,9 +82,7 @@ public final class RepositionQueue {
     /** The segments that are waiting for a chunk's state to change. */
     private final ParkedRepositions parked = new ParkedRepositions();
 
-    /**
-     * The rebuilds that were refused and are retried periodically, for example for lack of space, in order of refusal.
-     */
+    /** The refused rebuilds that are retried periodically, for example for lack of space, in order of refusal. */
     private final SequencedSet<Reposition> stuck = new LinkedHashSet<>();
 
     /**
@@ -544,16 +542,17 @@ public final class RepositionQueue {
     private void refuse(final Reposition segment) {
         segment.state = State.REFUSED;
         waitFor(segment, segment.refusal == ResultCode.NO_SLOT ? Wait.SLOT : Wait.SPACE);
-        if (segment.reason == Reason.MOVE_UPHILL || segment.reason == Reason.MOVE_LOWERS_SPREAD) {
-            // The segment's current chunk is better than any destination, and a retry in a second would not change
-            // that.
-            parked.add(segment);
-            return;
-        }
-        switch (segment.refusal) {
-            case NO_SLOT -> block(segment);
-            case NO_SOURCE, UNKNOWN_CHUNK, MALFORMED, CONFLICT -> parked.add(segment);
-            default -> stuckSetFor(segment).add(segment);
+        switch (segment.reason) {
+            case UNKNOWN_ZONE -> requeue(segment.preferZone(0));
+            // The segment's current chunk is better than any destination, which a retry would not change.
+            case MOVE_UPHILL, MOVE_LOWERS_SPREAD -> parked.add(segment);
+            default -> {
+                switch (segment.refusal) {
+                    case NO_SLOT -> block(segment);
+                    case NO_SOURCE, UNKNOWN_CHUNK, MALFORMED, CONFLICT -> parked.add(segment);
+                    default -> stuckSetFor(segment).add(segment);
+                }
+            }
         }
     }
 

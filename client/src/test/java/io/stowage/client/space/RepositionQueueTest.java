@@ -231,6 +231,24 @@ class RepositionQueueTest {
     }
 
     @Test
+    void shouldRebuildAndDrainWithoutAPreferredZoneThatWasRemoved() {
+        for (final Reposition segment :
+                List.of(missing("a", 1, 1), Reposition.move(THICK, 7).sources(1).attach("a"))) {
+            queue.add(segment.preferZone(27));
+            em.server.refuseWith(ResultCode.CONFLICT, Reason.UNKNOWN_ZONE);
+            em.deliver(em.server.repositionReserved(takeRequest().correlationId(), MIB, 0));
+
+            em.protocol.poll(em.nowNs);
+
+            final SentFrames.Frame frame = em.sent.take(ReserveForRepositionDecoder.TEMPLATE_ID);
+            final var request = new ReserveForRepositionDecoder().wrapAndApplyHeader(frame.buffer(), 0, frame.header());
+            assertThat(request.items().next().preferZone()).isZero();
+            em.deliver(em.server.repositionReserved(frame.correlationId(), MIB, 5));
+            assertThat(em.listener.take()).containsExactly("runs a 1->5");
+        }
+    }
+
+    @Test
     void shouldRetryAfterATimeout() {
         queue.add(missing("a", 1, 1));
         takeRequest();

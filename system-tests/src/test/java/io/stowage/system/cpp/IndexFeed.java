@@ -21,6 +21,7 @@ final class IndexFeed {
 
     private static final int WIDE = 24;
     private static final int WIDE_EXTENTS = 400;
+    private static final int REMOVED_ZONE = 9_999;
     private static final Attachment NONE = new Attachment(0, 0);
 
     private final Random random;
@@ -89,10 +90,10 @@ final class IndexFeed {
         }
     }
 
-    /** Returns an extent's local node and preferred zone, each 0 if there is none. */
+    /** Returns an extent's local node and preferred zone, each 0 if there is none. Some zones do not exist. */
     long[] attachmentOf(final long extent) {
         final Attachment attachment = attachments.getOrDefault(extent, NONE);
-        return Numbers.of(attachment.node, attachment.zone);
+        return Numbers.of(attachment.node, extent % 7 == 0 ? REMOVED_ZONE : attachment.zone);
     }
 
     void onLocated(final Numbers arguments) {
