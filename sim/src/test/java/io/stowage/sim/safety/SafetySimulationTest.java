@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.sim.simulation.SimulationOptions;
 import io.stowage.sim.simulation.SimulationResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -116,11 +117,13 @@ class SafetySimulationTest {
                 .mapToObj(seed -> SafetySimulation.run(SafetySimulation.options(seed)))
                 .toList();
         final Set<String> occurred = new TreeSet<>();
+        final List<String> violations = new ArrayList<>();
         for (final SimulationResult result : results) {
-            assertThat(result.violations()).as("seed %d", result.seed()).isEmpty();
+            result.violations().forEach(violation -> violations.add("seed " + result.seed() + ", " + violation));
             occurred.addAll(result.faults().keySet());
             occurred.addAll(result.seen().keySet());
         }
+        assertThat(violations).isEmpty();
         return occurred;
     }
 }
