@@ -225,6 +225,7 @@ void RepositionQueue::onReply(const reply::Repositioned &answer) {
 // The application is given copies: it may end or remove the segment while it looks at it.
 
 void RepositionQueue::onGranted(Entry &entry, Copy copy) {
+    waitFor(entry, Wait::Nothing);
     entry.state = State::Running;
     entry.destination = copy.destination.chunk;
     running_++;
@@ -313,9 +314,8 @@ void RepositionQueue::putIn(List &list, Entry &entry) {
     entry.place = list.insert(list.end(), &entry);
 }
 
-/// Out of wherever it waits.
+/// Removes an entry from its queue. A refused one still counts as waiting, because a retry is no progress.
 void RepositionQueue::take(Entry &entry) {
-    waitFor(entry, Wait::Nothing);
     if (entry.list != nullptr) {
         std::exchange(entry.list, nullptr)->erase(entry.place);
     } else if (line_.erase(&entry) == 0 && blocked_.erase(&entry) != 0) {

@@ -273,6 +273,7 @@ public final class RepositionQueue {
     void onEnd(final Reposition segment, final boolean succeeded) {
         activeCount -= segment.state == State.RUNNING ? 1 : 0;
         leave(segment, succeeded);
+        waitFor(segment, Wait.NOTHING);
         reason(segment, Reason.NONE);
         count(segment, -1);
         rebuilds.set(segment, false);
@@ -366,7 +367,6 @@ public final class RepositionQueue {
     }
 
     private void requeue(final Reposition segment) {
-        waitFor(segment, Wait.NOTHING);
         segment.state = State.WAITING;
         ready.add(segment);
     }
@@ -443,11 +443,10 @@ public final class RepositionQueue {
     }
 
     /**
-     * Removes a rebuild or move from the set in which it waits to be requested or retried, and from the counts of
-     * waiting rebuilds. Leaves its lifecycle state unchanged.
+     * Removes a rebuild or move from the set in which it waits to be requested or retried. Heartbeats still count a
+     * refused one as waiting, or the server would mistake each retry for progress and suspend balance.
      */
     private void take(final Reposition segment) {
-        waitFor(segment, Wait.NOTHING);
         if (segment.state == State.WAITING) {
             ready.remove(segment);
         } else if (blocked.remove(segment)) {
@@ -491,6 +490,7 @@ public final class RepositionQueue {
             final boolean isNewlyLost =
                     reason(segment, items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason());
             if (segment.refusal == ResultCode.OK) {
+                waitFor(segment, Wait.NOTHING);
                 segment.granted(version, items);
                 activeCount++;
                 if (segment.number <= 0) {

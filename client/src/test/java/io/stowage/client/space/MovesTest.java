@@ -197,6 +197,33 @@ class MovesTest implements MovableSegments {
     }
 
     @Test
+    void shouldReportARefusedRebuildAsWaitingUntilItIsGrantedOrRemoved() {
+        final Reposition removed = Reposition.recover(THICK, 4).sources(1);
+        em.server.refuseWith(ResultCode.NO_SPACE);
+        em.nowNs += SECOND_NS * 9 / 10;
+        queue.add(removed);
+        queue.add(Reposition.recover(THICK, 5).sources(1));
+        serve();
+        em.nowNs += SECOND_NS / 10;
+        serve();
+        em.nowNs += SECOND_NS * 9 / 10;
+        em.protocol.poll(em.nowNs);
+        final SentFrames.Frame retry = em.sent.take(ReserveForRepositionDecoder.TEMPLATE_ID);
+
+        em.nowNs += SECOND_NS / 10;
+        serve();
+        assertThat(heartbeat.waitingForSpace()).as("during the retry").isEqualTo(2);
+
+        answer(retry);
+        queue.remove(removed);
+        destination = EMPTY;
+        advanceOneSecond();
+        advanceOneSecond();
+        assertThat(heartbeat.missingAtRisk()).isOne();
+        assertThat(heartbeat.waitingForSpace()).isZero();
+    }
+
+    @Test
     void shouldRetryRebuildsFirstAndResumeADrainWhenSpaceReturns() {
         em.server.refuseWith(ResultCode.NO_SPACE);
         for (int i = 0; i < 500; i++) {

@@ -94,6 +94,7 @@ class SafetySimulationTest {
         "697, 800, 18, 3, a refresh without a destination blocked that of another stale replica",
         "1261, 240, 18, 3, the locality check counted unmeasured thin segments in full",
         "2490, 800, 18, 3, the spread check ignored prefetched placements in the limit for pinned data",
+        "514, 800, 18, 3, retries of a rebuild without a destination suspended balance",
     })
     @Tag("slow")
     void shouldKeepTheInvariantsInHistoriesThatOnceFailed(
