@@ -155,10 +155,11 @@ public final class Imbalance {
      * rest.
      */
     private void classify(final BalanceTargets targets, final int position) {
+        final TargetCorrections corrections = targets.corrections();
         final long over = targets.load(position) - targets.target(position);
         // While chunks are fixed as sources or destinations, a surplus may remain that no chunk will take.
         final long deviation = over > 0
-                ? (targets.corrections().keepsDirections() && isAllMeasured ? Math.min(over, deficit) : over)
+                ? (corrections.keepsDirections() && isAllMeasured ? Math.min(over, deficit) : over)
                 : Math.min(-over, surplus);
         final long capacity = targets.capacity(position);
         deviationPpm = Math.max(deviationPpm, ChunkLoads.ppm(deviation, capacity));
@@ -176,8 +177,10 @@ public final class Imbalance {
             final long startBytes = ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
             final boolean isFar = deviation >= startBytes || isOverfilled;
             final boolean mayVary = targets.hasThinData() && deviation < 2 * startBytes;
-            if (targets.corrections().isSettled() && targets.isLevelled(position) && (!isFar || mayVary)) {
-                isTentativelyUneven |= isFar;
+            if (corrections.isSettled() && targets.isLevelled(position) && (!isFar || mayVary)) {
+                // The accepted load was a single sample, so a chunk that is near its computed target has not drifted.
+                final long gap = Math.abs(targets.load(position) - corrections.uncorrected(position));
+                isTentativelyUneven |= isFar && (gap >= startBytes || cluster.level() < FeatureLevel.TABLE_IDENTITY);
                 return;
             }
             isEven = false;

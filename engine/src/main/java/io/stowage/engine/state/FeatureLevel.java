@@ -108,6 +108,7 @@ public final class FeatureLevel {
      *   <li>Unexplained segments block the removal of their chunk, and stop checks that cover it.
      *   <li>On request, a moved replica is read from its own chunk.
      *   <li>The limits are in the log.
+     *   <li>A fluctuating thin chunk near its computed target does not restart balance.
      * </ul>
      */
     public static final int TABLE_IDENTITY = 6;

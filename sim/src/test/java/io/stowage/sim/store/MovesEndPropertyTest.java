@@ -80,6 +80,12 @@ class MovesEndPropertyTest {
         forEachCluster(187, 1, false, this::grow);
     }
 
+    /** A regression seed: balance ends at a moment when the noise lowers a small domain's targets. */
+    @Test
+    void shouldNotRestartBalanceForAChunkAtItsComputedTarget() {
+        forEachCluster(75, 1, true, this::grow);
+    }
+
     private void forEachCluster(final boolean isThin, final BiConsumer<RandomCluster, Random> check) {
         forEachCluster(FIRST_SEED, CLUSTERS, isThin, check);
     }
@@ -98,7 +104,6 @@ class MovesEndPropertyTest {
                     cluster.settle();
                     check.accept(cluster, random);
                 } catch (final AssertionError failure) {
-
                     failures.add("seed " + seed + ": "
                             + String.valueOf(failure.getMessage()).replaceAll("\\s+", " ") + "; " + cluster);
                 }
