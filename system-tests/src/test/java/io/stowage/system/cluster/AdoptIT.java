@@ -143,18 +143,19 @@ class AdoptIT {
         }
 
         final Path again = scratch.resolve("again");
-        ServerProcess.run(
-                Program.current(),
-                "cluster",
-                "adopt",
-                "--from",
-                backup.toString(),
-                "--dir",
-                again.toString(),
-                "--config",
-                member.resolve("stowage.conf").toString(),
-                "--members",
-                cluster.memberList(1));
+        // With default settings, the adoption could raise the limits above those with which the member is started.
+        cluster.run(
+                        "cluster",
+                        "adopt",
+                        "--from",
+                        backup.toString(),
+                        "--dir",
+                        again.toString(),
+                        "--config",
+                        member.resolve("stowage.conf").toString(),
+                        "--members",
+                        cluster.memberList(1))
+                .awaitSuccess();
         try (ServerProcess server =
                 cluster.run("serve", "--dir", again.resolve("member-0").toString())) {
             server.await("member 0 of cluster ");
