@@ -219,7 +219,6 @@ public final class ConnectOptions {
 
     /** Opens an operator or read-only session on the connection. */
     public BlockingOperator operator(final ServerConnection connection) {
-
         return whenStarted(() -> {
             try {
                 return connection.operator();

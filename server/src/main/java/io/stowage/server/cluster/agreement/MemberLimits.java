@@ -123,7 +123,6 @@ public final class MemberLimits {
 
     /** Returns the exception with which to stop, and forgets the assumed limits, so that corrected ones apply. */
     ServerException onSettingsDiffer() {
-
         if (engine.loggedLimits() == null) {
             IoUtil.deleteIfExists(LimitsFile.of(ctx.directory()).toFile());
         }

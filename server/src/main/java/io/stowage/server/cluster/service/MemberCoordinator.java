@@ -43,7 +43,6 @@ final class MemberCoordinator {
             final ClusterSessions sessions,
             final ClusterReplies replies,
             final @Nullable ChunkFeed chunkFeed) {
-
         this.replies = replies;
         this.leadership =
                 new LeadershipControl(ctx.memberId(), host.transfer(), host.maintenance(), engine, sessions, replies);
