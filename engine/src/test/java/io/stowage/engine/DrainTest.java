@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.DrainReplyDecoder;
 import io.stowage.codecs.EmsQueryEncoder;
 import io.stowage.codecs.EmsReplyDecoder;
@@ -112,6 +113,25 @@ class DrainTest {
             assertThat(fleet.move(1, 2, 3).destination()).isEqualTo(5);
             fleet.completeMove(1, 5);
         }
+    }
+
+    @Test
+    void shouldAllowTimeToReadEverySegmentFromTheDrainingChunk() {
+        for (int i = 0; i < 30; i++) {
+            fleet.addChunks(60, "r" + i);
+        }
+        fleet.setConfig(ConfigKey.MOVE_SLOTS_PER_CHUNK, 2);
+        fleet.report();
+        fleet.startDrain(2);
+        fleet.move(2, 3, 4);
+        final long copy = fleet.repositioned().reposition();
+        fleet.advanceSeconds(30);
+        fleet.end(MoveFixture.EM, copy, copy);
+
+        final DrainReplyDecoder.RowsDecoder preview = fleet.queryDrain(1);
+
+        assertThat(preview.latestMs()).isGreaterThan(60 / 2 * 30_000);
+        assertThat(preview.soonestMs()).as("reading any replica").isLessThan(60_000);
     }
 
     @Test

@@ -144,8 +144,12 @@ final class MoveFixture extends EngineFixture {
      * concurrency limits. Their space stays reserved.
      */
     void endAll(final int em) {
+        end(em, 0, Long.MAX_VALUE);
+    }
+
+    void end(final int em, final long first, final long last) {
         final EndRepositionsEncoder end = local.begin(new EndRepositionsEncoder(), em(em, 1));
-        end.endedCount(1).next().first(0).last(Long.MAX_VALUE);
+        end.endedCount(1).next().first(first).last(last);
         local.require(local.submit(end.encodedLength()));
     }
 

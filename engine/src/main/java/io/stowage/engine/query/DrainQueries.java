@@ -13,6 +13,7 @@ import io.stowage.engine.balance.BalanceTargets;
 import io.stowage.engine.balance.DrainBounds;
 import io.stowage.engine.balance.Imbalance;
 import io.stowage.engine.candidate.CandidateIndex;
+import io.stowage.engine.candidate.FreeSlots;
 import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
@@ -209,6 +210,7 @@ final class DrainQueries {
         long startBytes = 0;
         long storedBytes = 0;
         long segments = 0;
+        long mostSegments = 0;
         long heldBytes = 0;
         long runningMs = 0;
         long idleMs = Long.MAX_VALUE;
@@ -220,6 +222,7 @@ final class DrainQueries {
                 startBytes += Math.max(reported, plan.get(chunk, tier, OfTier.DRAIN_BYTES));
                 storedBytes += ChunkLoads.stored(reported, loads.sparsePpm(chunk, tier));
                 segments += chunks.segments(chunk, tier);
+                mostSegments = Math.max(mostSegments, chunks.segments(chunk, tier));
                 heldBytes += targets.load(position);
                 if (chunks.isRemoving(chunk)) {
                     runningMs = Math.max(runningMs, activeMs - plan.get(chunk, tier, OfTier.DRAIN_SINCE));
@@ -228,6 +231,10 @@ final class DrainQueries {
             }
         }
         time.estimate(leftBytes, startBytes - leftBytes, runningMs, imbalance.rounds(), TimeLeft.REPORT_MS);
+        if (cluster.level() >= FeatureLevel.TABLE_IDENTITY && FreeSlots.moveLimit(config) > 0) {
+            // A manager may read each replica from the draining chunk, whose slots then limit the drain.
+            time.allowFor(Math.ceilDiv(mostSegments, FreeSlots.moveLimit(config)));
+        }
         row.leftBytes(leftBytes)
                 .startBytes(startBytes)
                 .storedBytes(storedBytes)

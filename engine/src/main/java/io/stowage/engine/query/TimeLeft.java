@@ -54,6 +54,11 @@ final class TimeLeft {
         latestMs = isKnown ? (long) (longMs * MARGIN + copyMs + waitMs + (double) runningMs / TAIL_DIVISOR) : 0;
     }
 
+    /** Extends the range to cover these successive rounds of copies, which only some extent managers need. */
+    void allowFor(final long rounds) {
+        latestMs = Math.max(latestMs, (long) (MARGIN * rounds * cluster.repositionMs()));
+    }
+
     long soonestMs() {
         return soonestMs;
     }
