@@ -41,7 +41,6 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
             long maxNs,
             long commands,
             double commandsPerSecond) {
-
         private @Nullable Double micros(final long ns) {
             return roundTrips > 0 ? ns / NS_PER_MICRO : null;
         }

@@ -34,7 +34,6 @@ final class Findings {
     private final Set<Integer> late = new TreeSet<>();
 
     Findings(final KeeperComponents components, final Repairs repairs, final Tiering tiering) {
-
         this.components = components;
         listings = components.listings();
         this.repairs = repairs;

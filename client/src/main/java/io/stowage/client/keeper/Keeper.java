@@ -91,7 +91,6 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     /** Binds this keeper to its protocol. Must be called before the first poll. */
     public void attach(final ExtentProtocol protocol) {
-
         accounting.attach(protocol);
         tiering.attach(protocol);
         protocol.reportSpread(accounting.index(), guard.listings()::isVerified);

@@ -118,7 +118,6 @@ final class OrphanCollector {
      *     are in the table.
      */
     int poll(final ExtentProtocol protocol, final LongPredicate isCopying, final long nowNs) {
-
         if (!chunks.isCurrent(protocol)) {
             return 0;
         }
@@ -144,7 +143,6 @@ final class OrphanCollector {
 
     private void review(
             final ExtentProtocol protocol, final DiskSegment segment, final LongPredicate isCopying, final long nowNs) {
-
         final Chunk chunk = chunks.get(segment.chunk());
         final Extent extent = guard.table().extent(segment.extent());
         if (extent != null) {

@@ -73,7 +73,6 @@ final class RunningCopies {
 
     void remove(final long extent, final long nowNs) {
         if (Objects.requireNonNull(byExtent.remove(extent)).isRebuild) {
-
             rebuiltAtNs = nowNs;
         }
     }

@@ -106,7 +106,6 @@ public final class InventoryLoader {
 
     private static void addUsage(
             final FleetBuilder fleet, final FleetBuilder.Chunk chunk, final long bytes, final Redundancy redundancy) {
-
         final long segmentBytes = Setting.EXTENT_BYTES.defaultValue() / redundancy.dataSegments();
         fleet.addUsage(
                 chunk,

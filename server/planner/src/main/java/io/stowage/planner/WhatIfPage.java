@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record WhatIfPage(PlanPage today, Forecast forecast) implements Page {
     @Override
     public Object json() {
-
         final Growth growth = forecast.growth();
         final Map<String, @Nullable Object> json = Json.with(
                 "whatIf",

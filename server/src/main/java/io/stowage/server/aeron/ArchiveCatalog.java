@@ -100,7 +100,6 @@ public final class ArchiveCatalog {
 
     /** Releases before 0.5 had Aeron stop an interrupted recording, which leaves the CRC of the open entry. */
     private static boolean matches(final UnsafeBuffer bytes, final int offset, final int length, final int stored) {
-
         final UnsafeBuffer open = new UnsafeBuffer(Arrays.copyOfRange(bytes.byteArray(), offset, offset + length));
         final boolean isStopped = open.getLong(RecordingDescriptorDecoder.stopPositionEncodingOffset()) >= 0
                 && open.getLong(RecordingDescriptorDecoder.stopTimestampEncodingOffset()) >= 0;

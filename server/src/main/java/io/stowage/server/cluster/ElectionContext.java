@@ -90,7 +90,6 @@ public final class ElectionContext {
     }
 
     void conclude() {
-
         HostContext.require(
                 heartbeatIntervalNs() > 0 && electionTimeoutNs() > heartbeatIntervalNs(),
                 "the election timeout (" + millis(electionTimeoutNs())

@@ -304,7 +304,6 @@ public final class TlsListener implements AutoCloseable {
     private class CloseOnError extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(final ChannelHandlerContext context, final Throwable error) {
-
             if (!(error instanceof IOException
                     || error.getCause() instanceof IOException
                     || error instanceof RejectedExecutionException

@@ -143,7 +143,6 @@ public final class Machine {
     /** Flips a bit of the stored log or of a snapshot. Returns whether the damaged bytes have been replaced since. */
     public synchronized BooleanSupplier flipBit(
             final boolean isLog, final SplittableRandom random, final Consumer<String> log) {
-
         lostWrites = true;
         final FlippedBit bit = FlippedBit.in(disk.dataDirectory().resolve("archive"), isLog, random);
         log.accept(String.valueOf(bit));
