@@ -19,14 +19,19 @@ record DataPathFaults(FaultRun<?> run, TestStowage stowage, CheckedStore<?> stor
     /** Long enough for the keeper to repeat a failed listing and to confirm a difference. */
     private static final Duration COMPARISON_TIME = Duration.ofSeconds(40);
 
-    /** Exposes a copy that leaves old data in its destination. */
+    /** Exposes a read of a stale segment, whichever one the store prefers, and a copy that leaves old data in it. */
     void refreshWithZeros() {
         run.begin("the refresh of a segment that missed a write of zeros");
         final Extent extent = anyExtent();
-        stop(List.of(run.any(extent.currentChunks())));
-        attempt(() -> store.overwrite(extent.id(), _ -> {}));
-        run.verifyAll();
-        store.overwrite(extent.id(), random::nextBytes);
+        for (final int chunk : extent.currentChunks()) {
+            stop(List.of(chunk));
+            attempt(() -> store.overwrite(extent.id(), _ -> {}));
+            stowage.await("the disk is up again", stowage.disk(chunk)::isUp);
+            attempt(() -> store.read(extent.id()));
+            run.verifyAll();
+            store.overwrite(extent.id(), random::nextBytes);
+            run.settle();
+        }
     }
 
     /** Fails a write on every disk. If the write stays open, the extent's next copy cannot end. */
