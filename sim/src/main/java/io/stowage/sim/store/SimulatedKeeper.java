@@ -7,6 +7,7 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Keeper;
+import io.stowage.client.keeper.KeeperCounter;
 import io.stowage.client.keeper.KeeperSettings;
 import io.stowage.client.keeper.PolicyStatus;
 import io.stowage.client.keeper.TieredDisks;
@@ -142,11 +143,13 @@ public final class SimulatedKeeper {
 
     /**
      * Returns whether a placement reserved in advance matches the policy: the layout of either of its tiers, its
-     * preferred zone and, for replicas, the node where its volume is attached.
+     * preferred zone and, for replicas, the node where its volume is attached. False until the keeper's first
+     * allocation, which may have to wait for the disks' listings to rule out a used ID.
      */
     public boolean hasStock(final ExtentPolicy policy) {
         return keeper().stocks().stream()
                 .anyMatch(stock -> stock.extents() > 0
+                        && keeper().counters().get(KeeperCounter.ALLOCATIONS) > 0
                         && (stock.kind().equals(policy.performance())
                                 || stock.kind().equals(policy.capacity()))
                         && stock.preferredZone() == policy.preferredZone()

@@ -95,6 +95,7 @@ class SafetySimulationTest {
         "1261, 240, 18, 3, the locality check counted unmeasured thin segments in full",
         "2490, 800, 18, 3, the spread check ignored prefetched placements in the limit for pinned data",
         "514, 800, 18, 3, retries of a rebuild without a destination suspended balance",
+        "1378, 800, 18, 3, the stock check ignored that the first allocation waits for the listings",
     })
     @Tag("slow")
     void shouldKeepTheInvariantsInHistoriesThatOnceFailed(
