@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Serves the console's fixed list of scripts and styles, each loaded from the class path on first use. Thread-safe.
- */
+/** Serves the console's fixed list of scripts and styles, each loaded from the class path on first use. Thread-safe. */
 final class PageFiles {
     private static final String LIBRARY = "lit-html.js";
 

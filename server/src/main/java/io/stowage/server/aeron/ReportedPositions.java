@@ -11,9 +11,7 @@ final class ReportedPositions {
         this.members = members;
     }
 
-    /**
-     * Returns a live view of the members' log positions in the module.
-     */
+    /** Returns a live view of the members' log positions in the module. */
     static ReportedPositions of(final ConsensusModule module) {
         return new ReportedPositions((ClusterMember[]) AeronFields.get(module, "conductor", "activeMembers"));
     }

@@ -257,9 +257,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         return pendingHandshakes;
     }
 
-    /**
-     * Marks the connection as authenticated, once any of its sessions is. This lifts the frame size limit.
-     */
+    /** Marks the connection as authenticated, once any of its sessions is. This lifts the frame size limit. */
     void markAuthenticated() {
         isAuthenticated = true;
     }
