@@ -45,6 +45,9 @@ final class Listings {
     private final Set<Integer> requests = new LinkedHashSet<>();
     private long sequence;
 
+    /** The disks that have had a missing or unexplained segment. Periodic reports need not visit the others. */
+    private final Map<Integer, Disk> affected = new TreeMap<>();
+
     Listings(final ChunkMap chunks, final DiskAccess access) {
         this.chunks = chunks;
         this.access = access;
@@ -99,6 +102,7 @@ final class Listings {
             forgetIf(disk.strays, stray -> true);
             neverListed.remove(chunk);
             disks.remove(chunk);
+            affected.remove(chunk);
         } else if (chunks.isLost(chunk)) {
             forgetIf(disk.strays, stray -> !disk.unexplained.contains(stray));
         }
@@ -141,7 +145,7 @@ final class Listings {
     }
 
     void onMissing(final long extent, final int chunk, final long began) {
-        disk(chunk).missing.put(extent, began);
+        affected.computeIfAbsent(chunk, this::disk).missing.put(extent, began);
     }
 
     /** Returns the chunks of the extent's current segments, except those whose listing lacks it or has it outdated. */
@@ -187,7 +191,7 @@ final class Listings {
 
     void setUnexplained(final Stray stray, final boolean isUnexplained) {
         if (isUnexplained) {
-            disk(stray.disk).unexplained.add(stray);
+            affected.computeIfAbsent(stray.disk, this::disk).unexplained.add(stray);
         } else {
             disk(stray.disk).unexplained.remove(stray);
         }
@@ -256,7 +260,7 @@ final class Listings {
 
     private NavigableMap<Integer, Long> countByChunk(final ToLongBiFunction<Integer, Disk> count) {
         final NavigableMap<Integer, Long> counts = new TreeMap<>();
-        disks.forEach((chunk, disk) -> {
+        affected.forEach((chunk, disk) -> {
             if (count.applyAsLong(chunk, disk) > 0) {
                 counts.put(chunk, count.applyAsLong(chunk, disk));
             }
@@ -275,7 +279,7 @@ final class Listings {
     }
 
     Stream<Long> unexplainedExtents() {
-        return disks.values().stream()
+        return affected.values().stream()
                 .flatMap(disk -> disk.unexplained.stream())
                 .map(stray -> stray.segment.extent())
                 .distinct();
