@@ -1,6 +1,4 @@
-/**
- * Creates the command handlers, and routes each log entry to its handler.
- */
+/** Creates the command handlers, and routes each log entry to its handler. */
 @NullMarked
 package io.stowage.engine.dispatch;
 

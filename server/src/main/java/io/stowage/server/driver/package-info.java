@@ -1,6 +1,4 @@
-/**
- * Launches, tunes and monitors the Aeron media driver. Start with {@code EmbeddedDriver}.
- */
+/** Launches, tunes and monitors the Aeron media driver. Start with {@code EmbeddedDriver}. */
 @NullMarked
 package io.stowage.server.driver;
 

@@ -1,6 +1,4 @@
-/**
- * Owner-only permissions for the files of a data directory.
- */
+/** Owner-only permissions for the files of a data directory. */
 @NullMarked
 package io.stowage.server.files;
 

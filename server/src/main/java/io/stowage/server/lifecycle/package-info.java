@@ -1,6 +1,4 @@
-/**
- * Background tasks, ordered shutdown, and the detection and reporting of faults that end the process.
- */
+/** Background tasks, ordered shutdown, and the detection and reporting of faults that end the process. */
 @NullMarked
 package io.stowage.server.lifecycle;
 
