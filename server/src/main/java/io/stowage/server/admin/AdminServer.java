@@ -88,8 +88,11 @@ public final class AdminServer implements AutoCloseable {
         final String version = settings.version();
         final HostMetrics metrics = new HostMetrics(status, version);
         final Map<String, Route> routes = new LinkedHashMap<>();
-        routes.put("/metrics", scraped(() -> withJvm(registry(metrics.mainCollector()))));
-        routes.put("/metrics/chunks", scraped(() -> registry(metrics.chunkCollector())));
+        final Page main = new Page(() -> withJvm(registry(metrics.mainCollector())));
+        routes.put("/metrics", Route.slow(main::answer).with("Vary", "Accept"));
+        routes.put(
+                "/metrics/chunks",
+                Route.slow(request -> chunks(metrics, request)).with("Vary", "Accept"));
         routes.put("/livez", Route.quick(request -> live(status)));
         routes.put("/readyz", Route.quick(request -> ready(status)));
         routes.put("/version", Route.quick(request -> version(status, version)));
@@ -139,8 +142,10 @@ public final class AdminServer implements AutoCloseable {
         return new Answer(HTTP_OK, "application/json", json.getBytes(StandardCharsets.UTF_8), false);
     }
 
-    private static Route scraped(final Supplier<PrometheusRegistry> registry) {
-        return Route.slow(new Page(registry)::answer).with("Vary", "Accept");
+    private static Answer chunks(final HostMetrics metrics, final Request request) {
+        return Scrape.needsProtobuf(request)
+                ? new Page(() -> registry(metrics.chunkCollector())).answer(request)
+                : Scrape.answer(new PrometheusScrapeHandler(new PrometheusRegistry()), request, metrics.readChunks());
     }
 
     /**
@@ -156,7 +161,7 @@ public final class AdminServer implements AutoCloseable {
         }
 
         Answer answer(final Request request) {
-            return Scrape.answer(handler(), request);
+            return Scrape.answer(handler(), request, null);
         }
 
         private synchronized PrometheusScrapeHandler handler() {

@@ -1,38 +1,26 @@
 package io.stowage.server.admin;
 
-import io.prometheus.metrics.model.snapshots.Labels;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.DiskRow;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.IoLoad;
 import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.PrefetchRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.ReservationRow;
-import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.StopLock;
 import io.stowage.client.blocking.UsableRoomRow;
-import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BalanceState;
-import io.stowage.codecs.ChunksReplyDecoder;
-import io.stowage.codecs.Health;
-import io.stowage.codecs.Isolation;
-import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.MemberStatus;
-import io.stowage.engine.state.DiskTable;
-import io.stowage.server.admin.ChunkMetric.Scope;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.DomainLevel;
-import io.stowage.server.health.Figures;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Level;
@@ -42,17 +30,13 @@ import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolSafety;
 import io.stowage.server.health.TierState;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Builds the cluster-wide metrics of one scrape by querying the engine. Aggregation happens here, so that the engine
@@ -263,121 +247,7 @@ final class ClusterMetricsCollector {
         }
     }
 
-    /** Adds the chunk metrics, aggregated by the given scope. */
-    void addChunks(final Scope scope) {
-        final Map<Integer, String> pools = new HashMap<>();
-        state.pools().forEach(row -> pools.put(row.pool(), row.name()));
-        final Map<Integer, NodeLocation> nodes = new HashMap<>();
-        state.nodes()
-                .forEach(row ->
-                        nodes.put(row.node(), new NodeLocation(row.name(), row.zone(), row.rack(), row.brick())));
-        final Map<Integer, Sums> sumsOfChunk = new HashMap<>();
-        final Map<List<String>, Sums> all = new LinkedHashMap<>();
-        state.readChunks(row -> {
-            final NodeLocation node = nodes.getOrDefault((int) row.node(), NodeLocation.UNKNOWN);
-            final String pool = pools.getOrDefault((int) row.pool(), "");
-            final List<String> labels = scope == Scope.RACK
-                    ? List.of(node.zone, node.rack, pool)
-                    : List.of(endpoint(row), node.name, node.brick, node.zone, node.rack, pool);
-            final Sums sums = all.computeIfAbsent(labels, first -> new Sums());
-            sums.add(row);
-            sumsOfChunk.put((int) row.chunk(), sums);
-            return null;
-        });
-        // A chunk registered since the query above appears in the next scrape.
-        state.space().forEach(row -> {
-            final Sums sums = sumsOfChunk.get(row.chunk());
-            if (sums != null) {
-                sums.add(row);
-            }
-        });
-        for (final DiskRow disk : state.disks(true)) {
-            final Sums sums = sumsOfChunk.get(disk.chunk());
-            if (sums != null) {
-                sums.add(disk);
-            }
-        }
-        final Map<ChunkMetric, Metric> metrics = new EnumMap<>(ChunkMetric.class);
-        Stream.of(ChunkMetric.values()).forEach(metric -> metrics.put(metric, metric.of(scope)));
-        final Map<Key, Labels> own = new HashMap<>();
-        all.forEach((values, sums) -> {
-            final Labels labels = Labels.of(scope.labels(), values);
-            sums.values.forEach((key, value) -> page.add(
-                    Objects.requireNonNull(metrics.get(key.metric)),
-                    (double) value[0],
-                    labels.merge(own.computeIfAbsent(key, first -> Labels.of(key.metric.ownLabels(), key.labels)))));
-        });
-    }
-
-    /** A node's name and failure domains. */
-    private record NodeLocation(String name, String zone, String rack, String brick) {
-        static final NodeLocation UNKNOWN = new NodeLocation("", "", "", "");
-    }
-
-    /** A metric and the values of its own labels, such as the tier, without those that identify the rack or chunk. */
-    private record Key(ChunkMetric metric, List<String> labels) {}
-
-    /** The metric totals of a group of chunks. */
-    private static final class Sums {
-        private static final Map<Health, Key> HEALTHS = EnumSet.complementOf(EnumSet.of(Health.NULL_VAL)).stream()
-                .collect(Collectors.toMap(
-                        health -> health, health -> new Key(ChunkMetric.HEALTH, List.of(lower(health)))));
-
-        private final Map<Key, long[]> values = new LinkedHashMap<>();
-
-        void add(final ChunksReplyDecoder.RowsDecoder row) {
-            HEALTHS.forEach((health, key) -> add(key, row.health() == health ? 1 : 0));
-            add(ChunkMetric.ISOLATED, row.isolation() == Isolation.NONE ? 0 : 1);
-            add(ChunkMetric.DEGRADED, 0);
-            add(ChunkMetric.SCORE_LOST, 0);
-            add(ChunkMetric.REMOVING, row.adminState() == AdminState.REMOVING ? 1 : 0);
-            add(ChunkMetric.SLOTS, row.slots());
-            final IoLoad load = IoLoad.of(row);
-            add(ChunkMetric.LOAD_UNKNOWN, load.unknownChunks());
-            if (load.isKnown()) {
-                add(ChunkMetric.READS, load.readIops());
-                add(ChunkMetric.WRITES, load.writeIops());
-                add(ChunkMetric.READ_BYTES, load.readBytesPerSecond());
-                add(ChunkMetric.WRITTEN_BYTES, load.writeBytesPerSecond());
-            }
-            add(ChunkMetric.RUNNING, row.running());
-        }
-
-        void add(final DiskRow disk) {
-            add(ChunkMetric.DEGRADED, 1);
-            add(ChunkMetric.SCORE_LOST, DiskTable.FULL_SCORE - disk.score());
-        }
-
-        void add(final SpaceRow row) {
-            final String tier = lower(row.tier());
-            add(ChunkMetric.CAPACITY, row.capacity(), tier);
-            add(ChunkMetric.FAILED, row.failed(), tier);
-            add(ChunkMetric.ALLOCATED, row.thick(), tier, "thick");
-            add(ChunkMetric.ALLOCATED, row.thickPending(), tier, "thick_pending");
-            add(ChunkMetric.ALLOCATED, row.thickRx(), tier, "thick_rx");
-            add(ChunkMetric.ALLOCATED, row.thinUsed(), tier, "thin_used");
-            add(ChunkMetric.ALLOCATED, row.thinNewFresh() + row.thinNewAging(), tier, "thin_new");
-            add(ChunkMetric.ALLOCATED, row.thinPending(), tier, "thin_pending");
-            add(ChunkMetric.ALLOCATED, row.thinRx(), tier, "thin_rx");
-            add(ChunkMetric.ALLOCATED, row.prefetched(), tier, "prefetched");
-            add(ChunkMetric.THIN_NOMINAL, row.thinNominal(), tier);
-            add(ChunkMetric.SEGMENTS, row.segments(), tier);
-        }
-
-        private void add(final ChunkMetric metric, final long value, final String... labels) {
-            add(new Key(metric, List.of(labels)), value);
-        }
-
-        private void add(final Key key, final long value) {
-            values.computeIfAbsent(key, first -> new long[1])[0] += value;
-        }
-    }
-
-    private static String endpoint(final ChunksReplyDecoder.RowsDecoder row) {
-        return Figures.address(IpAddresses.format(row.ip().high(), row.ip().low()), row.port());
-    }
-
-    private static String lower(final Enum<?> value) {
+    static String lower(final Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -9,6 +9,7 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.stowage.client.StowageException;
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.server.admin.ChunkMetric.Scope;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.encryption.Rejection;
@@ -64,7 +65,7 @@ final class HostMetrics {
             if (counters != null) {
                 addCounters(page, counters);
             }
-            addState(page, Scope.RACK);
+            readState(page, Scope.RACK).addTo(page);
             final List<MetricSnapshot> snapshots = page.snapshots();
             if (counters != null) {
                 snapshots.add(batchTimes(counters));
@@ -77,9 +78,13 @@ final class HostMetrics {
     MultiCollector chunkCollector() {
         return () -> {
             final MetricPage page = new MetricPage();
-            addState(page, Scope.CHUNK);
+            readChunks().addTo(page);
             return new MetricSnapshots(page.snapshots());
         };
+    }
+
+    ChunkSums readChunks() {
+        return readState(new MetricPage(), Scope.CHUNK);
     }
 
     private void addEncryption(final MetricPage page) {
@@ -112,17 +117,17 @@ final class HostMetrics {
     }
 
     /**
-     * Adds the chunk metrics at the given scope to the page, and for RACK also the cluster-wide metrics. Adds nothing
-     * on a follower, or if a query fails. Synchronized to limit memory use: a page for thousands of chunks takes
-     * megabytes.
+     * Returns the chunk metrics at the given scope, and for RACK adds the cluster-wide metrics to the page. Both are
+     * empty on a follower, or if a query fails. Synchronized because both pages share the reader.
      */
-    private synchronized void addState(final MetricPage page, final Scope scope) {
+    private synchronized ChunkSums readState(final MetricPage page, final Scope scope) {
         final UUID cluster = status.cluster();
         if (cluster == null || !status.isLeading()) {
-            return;
+            return new ChunkSums(scope);
         }
         final MetricPage read = new MetricPage();
-        final ClusterMetricsCollector state = new ClusterMetricsCollector(reader.beginRead(cluster), read);
+        final BlockingQueries queries = reader.beginRead(cluster);
+        final ClusterMetricsCollector state = new ClusterMetricsCollector(queries, read);
         try {
             if (scope == Scope.RACK) {
                 state.addFindings();
@@ -133,11 +138,13 @@ final class HostMetrics {
                 state.addSafety();
                 state.addMoves();
             }
-            state.addChunks(scope);
+            final ChunkSums sums = new ChunkSums(scope).read(queries);
             page.addAll(read);
+            return sums;
         } catch (final StowageException e) {
             reader.clearPoolCache();
             LOGGER.warn("cluster metrics are missing from this scrape: {}", e.getMessage());
+            return new ChunkSums(scope);
         }
     }
 }
