@@ -23,6 +23,7 @@ import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.lifecycle.DiskFailureWatch;
 import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.ErrorRelay;
+import io.stowage.server.lifecycle.HeapWatch;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.lifecycle.ServerErrorLog;
@@ -178,6 +179,7 @@ public final class Host {
             checks.check(isClosing || stalls.isStalled() || isBusy.getAsBoolean());
         });
         repeat("stowage-disk-space", SPACE_CHECK_INTERVAL_MS, disk::reclaim);
+        repeat("stowage-heap-watch", 5_000, HeapWatch::check);
         repeat("stowage-backup-time", 1_000, () -> HostDirectory.saveBackupTime(ctx.directory(), status.storage));
     }
 
