@@ -29,12 +29,11 @@ import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.lifecycle.ServerErrorLog;
 import io.stowage.server.lifecycle.ServingChecks;
 import io.stowage.server.lifecycle.StallWatch;
-import io.stowage.server.session.SecretsWatch;
+import io.stowage.server.session.FileWatch;
 import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotSchedule;
 import io.stowage.server.tls.TlsListener;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -236,10 +235,9 @@ public final class Host {
 
     /** Starts to reload the secrets whenever their file changes. Does nothing if there is no secrets file. */
     public void watchSecrets() {
-        final Path file = ctx.sessions().secretsFile();
-        if (file != null) {
-            authenticationMonitor.watch(
-                    keep(SecretsWatch.start(file, !ctx.sessions().secrets().isEmpty(), ctx.sessions()::renewSecrets)));
+        final FileWatch watch = ctx.sessions().watchSecrets();
+        if (watch != null) {
+            authenticationMonitor.watch(keep(watch));
         }
     }
 

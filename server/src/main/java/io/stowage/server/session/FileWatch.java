@@ -4,7 +4,6 @@ import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,28 +15,27 @@ public final class FileWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(FileWatch.class);
     private static final long CHECK_INTERVAL_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
-    private static final Map<String, Object> MISSING = Map.of();
+    static final Map<String, Object> MISSING = Map.of();
 
     private final List<Path> files;
     private final Runnable reader;
     private final PeriodicTask task;
 
-    private List<Map<String, Object>> loaded;
-    private List<Map<String, Object>> seen;
+    private List<?> loaded;
+    private List<?> seen;
     private volatile @Nullable String failure;
 
     /**
      * Creates the watch without starting it.
      *
-     * @param isRead whether the files' current content is already loaded; if not, they are loaded as soon as one
-     *     exists.
+     * @param loaded the files' {@link #versions}, taken before they were first read, so that no change is missed.
      * @param reader loads the files on the watch's thread, or throws an exception whose message says why it cannot.
      */
-    public FileWatch(final String threadName, final List<Path> files, final boolean isRead, final Runnable reader) {
+    public FileWatch(final String threadName, final List<Path> files, final List<?> loaded, final Runnable reader) {
         this.files = files;
         this.reader = reader;
         this.task = new PeriodicTask(threadName, CHECK_INTERVAL_MS, this::check, this::onFailure);
-        this.loaded = isRead ? versions() : Collections.nCopies(files.size(), MISSING);
+        this.loaded = loaded;
         this.seen = loaded;
     }
 
@@ -55,15 +53,19 @@ public final class FileWatch implements AutoCloseable {
         return failure != null;
     }
 
-    private List<Map<String, Object>> versions() {
+    /** {@return one value per file, which changes whenever the file does} */
+    public static List<?> versions(final List<Path> files) {
         return files.stream().map(FileWatch::version).toList();
     }
 
     /**
      * Returns the attributes that identify a file's version. They include mode and owner, because a file that has
-     * become unreadable would prevent the next start.
+     * become unreadable would prevent the next start. A pipe has no version, because it can be read only once.
      */
     private static Map<String, Object> version(final Path file) {
+        if (!Files.isRegularFile(file)) {
+            return MISSING;
+        }
         final boolean isUnix =
                 file.getFileSystem().supportedFileAttributeViews().contains("unix");
         try {
@@ -79,7 +81,7 @@ public final class FileWatch implements AutoCloseable {
      * read.
      */
     private void check() {
-        final List<Map<String, Object>> now = versions();
+        final List<?> now = versions(files);
         final boolean isSettled = now.equals(seen);
         seen = now;
         if (isSettled) {

@@ -9,6 +9,7 @@ import java.util.List;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** A host's session settings: its secrets and the {@code session.*} keys, which {@link Key} documents. */
 public final class SessionContext {
@@ -20,6 +21,7 @@ public final class SessionContext {
     private final AccessControl access =
             new AccessControl(this::secrets, random, SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
     private @Nullable Path secretsFile;
+    private List<?> secretsVersion = List.of(FileWatch.MISSING);
     private @Nullable Path accountsFile;
 
     /** Creates a context with default settings. */
@@ -98,6 +100,7 @@ public final class SessionContext {
      * @throws ServerException if it cannot be used.
      */
     public SessionContext secretsFile(final Path value) {
+        secretsVersion = FileWatch.versions(List.of(value));
         secrets(SecretsFile.read(value));
         secretsFile = value;
         return this;
@@ -143,6 +146,20 @@ public final class SessionContext {
     /** {@return the secrets file, or null if the secrets do not come from a file} */
     public @Nullable Path secretsFile() {
         return secretsFile;
+    }
+
+    /** Starts to reload the secrets file whenever it changes. Returns the watch to close, or null without a file. */
+    public @Nullable FileWatch watchSecrets() {
+        final Path file = secretsFile;
+        return file == null
+                ? null
+                : new FileWatch("stowage-secrets", List.of(file), secretsVersion, () -> reload(file)).start();
+    }
+
+    private void reload(final Path file) {
+        renewSecrets(SecretsFile.read(file));
+        LoggerFactory.getLogger(FileWatch.class)
+                .info("the secrets in {} have changed and were reloaded: {}", file, secrets);
     }
 
     /**

@@ -44,10 +44,11 @@ final class Certificates implements AutoCloseable {
     private final Path issuerFile;
 
     private final FileWatch watch;
-    private volatile SSLContext context;
-    private volatile Instant expiry = Instant.EPOCH;
-    private volatile @Nullable Instant caExpiry;
-    private volatile CertificateNames names = new CertificateNames(List.of(), List.of());
+    private volatile Loaded loaded;
+
+    /** One value, so that no thread sees a new certificate's properties while handshakes still use the old one. */
+    private record Loaded(
+            SSLContext context, Instant expiry, @Nullable Instant caExpiry, CertificateNames names) {}
 
     /**
      * Loads the TLS files and starts to watch them.
@@ -65,9 +66,9 @@ final class Certificates implements AutoCloseable {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        watch = new FileWatch("stowage-tls-files", watched, true, this::reload);
+        watch = new FileWatch("stowage-tls-files", watched, FileWatch.versions(watched), this::reload);
         try {
-            context = read();
+            loaded = read();
         } catch (final StowageException unusable) {
             throw new ServerException("tls.endpoint is set, but " + unusable.getMessage(), unusable);
         }
@@ -80,7 +81,7 @@ final class Certificates implements AutoCloseable {
 
     /** Returns the earliest expiry in the listener's own certificate chain. */
     Instant expiry() {
-        return expiry;
+        return loaded.expiry;
     }
 
     /**
@@ -89,11 +90,11 @@ final class Certificates implements AutoCloseable {
      */
     @Nullable
     Instant caExpiry() {
-        return caExpiry;
+        return loaded.caExpiry;
     }
 
     CertificateNames names() {
-        return names;
+        return loaded.names;
     }
 
     boolean hasReloadFailed() {
@@ -101,7 +102,7 @@ final class Certificates implements AutoCloseable {
     }
 
     SSLEngine newEngine() {
-        final SSLEngine engine = context.createSSLEngine();
+        final SSLEngine engine = loaded.context.createSSLEngine();
         engine.setUseClientMode(false);
         final SSLParameters parameters = engine.getSSLParameters();
         parameters.setProtocols(new String[] {TlsFiles.VERSION});
@@ -123,20 +124,20 @@ final class Certificates implements AutoCloseable {
         }
     }
 
-    private SSLContext read() {
-        final SSLContext read = files.read();
-        read.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
+    private Loaded read() {
         final List<X509Certificate> chain = files.chain();
         final Stream<Instant> ofClients = certificatesIn(files.ca()).stream().map(Certificates::expiryOf);
-        caExpiry = Stream.concat(ofClients, issuerExpiry(chain.getLast()).stream())
+        final Instant caExpiry = Stream.concat(ofClients, issuerExpiry(chain.getLast()).stream())
                 .min(Instant::compareTo)
                 .orElse(null);
-        expiry = chain.stream()
+        final Instant expiry = chain.stream()
                 .map(Certificates::expiryOf)
                 .min(Instant::compareTo)
                 .orElseThrow();
-        names = CertificateNames.of(chain.getFirst());
-        return read;
+        // Read last: if the files change meanwhile, a renewal is reported late, but never before it is in use.
+        final SSLContext context = files.read();
+        context.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
+        return new Loaded(context, expiry, caExpiry, CertificateNames.of(chain.getFirst()));
     }
 
     /**
@@ -165,8 +166,8 @@ final class Certificates implements AutoCloseable {
     }
 
     private void reload() {
-        context = read();
-        LOGGER.info("the TLS files have changed and were reloaded: the certificate expires at {}", expiry);
+        loaded = read();
+        LOGGER.info("the TLS files have changed and were reloaded: the certificate expires at {}", expiry());
     }
 
     @Override

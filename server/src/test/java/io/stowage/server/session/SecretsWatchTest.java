@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.Role;
+import io.stowage.faults.Subprocess;
+import io.stowage.server.StandaloneServer;
+import io.stowage.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -25,15 +30,47 @@ class SecretsWatchTest {
     void shouldRetryAFailedLoadOfAnUnchangedFile() throws IOException, InterruptedException {
         final Path file = directory.resolve("secrets");
         replace(file);
-        try (FileWatch watch = SecretsWatch.start(file, true, secrets -> {
-            loaded.add(secrets);
+        final List<Path> files = List.of(file);
+        try (FileWatch watch = new FileWatch("watch", files, FileWatch.versions(files), () -> {
+            loaded.add(SecretsFile.read(file));
             throw new IllegalStateException("not these");
         })) {
-            assertThat(watch).isNotNull();
+            watch.start();
             replace(file);
             loaded.take();
             loaded.take();
+            assertThat(watch.hasFailed()).isTrue();
         }
+    }
+
+    @Test
+    void shouldLoadSecretsThatWereRotatedWhileTheServerStarted() throws IOException, InterruptedException {
+        final Path file = directory.resolve("secrets");
+        replace(file);
+        final StandaloneServer.Context ctx = TestServers.context(directory.resolve("data"));
+        final Secrets revoked = ctx.sessions().secretsFile(file).secrets();
+
+        replace(file);
+
+        try (StandaloneServer server = StandaloneServer.launch(ctx)) {
+            final SessionContext sessions = server.context().sessions();
+            while (Arrays.equals(sessions.secrets().of(Role.OPERATOR), revoked.of(Role.OPERATOR))) {
+                Thread.sleep(10);
+            }
+            assertThat(sessions.secrets().of(Role.OPERATOR))
+                    .isEqualTo(SecretsFile.read(file).of(Role.OPERATOR));
+        }
+    }
+
+    @Test
+    void shouldNotTakeAWriteToAPipeForAChange() throws IOException {
+        final Path pipe = directory.resolve("secrets");
+        Subprocess.of("mkfifo").arguments(pipe.toString()).runChecked();
+        final List<?> before = FileWatch.versions(List.of(pipe));
+
+        Subprocess.of("touch").arguments("-t", "200001010000", pipe.toString()).runChecked();
+
+        assertThat(FileWatch.versions(List.of(pipe))).isEqualTo(before);
     }
 
     @Test
@@ -54,8 +91,10 @@ class SecretsWatchTest {
         assertThat(sessions.secrets()).isSameAs(shared);
     }
 
+    /** Replaces the file with one of another inode, because size and modification time may be the same. */
     private static void replace(final Path file) throws IOException {
-        Files.deleteIfExists(file);
-        SecretsFile.write(file, Secrets.generate(new SecureRandom()));
+        final Path next = file.resolveSibling("next");
+        SecretsFile.write(next, Secrets.generate(new SecureRandom()));
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }
