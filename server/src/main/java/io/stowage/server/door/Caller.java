@@ -4,7 +4,6 @@ import io.netty.channel.Channel;
 import io.stowage.codecs.Role;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.ClientIdentity;
-import io.stowage.server.session.Share;
 import io.stowage.server.tls.Connections;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,11 +36,6 @@ public final class Caller {
     /** Returns the identity in the client's certificate; {@link ClientIdentity#NONE} if it presented none. */
     public ClientIdentity certificate() {
         return certificate;
-    }
-
-    /** Marks the connection as authenticated, which exempts it from the limits on unauthenticated ones. */
-    public void admit() {
-        connections.admit(this, new Share(Role.NULL_VAL, address, 0), null);
     }
 
     /** Marks the connection as a client's, or returns false if the connection limit does not allow it. */

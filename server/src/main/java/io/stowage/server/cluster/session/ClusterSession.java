@@ -86,10 +86,6 @@ public final class ClusterSession implements SessionIdentity {
         return isRelayed() ? LocalReplyStream.of(id()) : client.responseStreamId();
     }
 
-    ClientSession client() {
-        return client;
-    }
-
     @Override
     public Role role() {
         return principal.role();
