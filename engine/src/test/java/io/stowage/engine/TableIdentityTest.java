@@ -201,7 +201,7 @@ class TableIdentityTest {
         accept(EM, 1);
         assertThat(fixture.reason()).isEqualTo(Reason.NOT_AVAILABLE);
 
-        fixture.raiseLevel(FeatureLevel.TABLE_IDENTITY);
+        fixture.raiseLevel(FeatureLevel.V0_6);
         fixture.heartbeat(EM, _ -> {});
         assertThat(fixture.local.reply(new EmHeartbeatReplyDecoder()).checksTables())
                 .isEqualTo(BooleanType.TRUE);

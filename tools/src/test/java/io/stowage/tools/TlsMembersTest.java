@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.TlsFiles;
 import io.stowage.common.config.Settings;
 import io.stowage.engine.Limits;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.cluster.ClusterMember;
@@ -80,7 +81,7 @@ class TlsMembersTest {
             copy(authority.ca(), id, "ca.crt");
             members.add(launch(id));
         }
-        await(() -> overTls("status").out(), status -> status.contains("features  level 6"));
+        await(() -> overTls("status").out(), status -> status.contains("features  level " + FeatureLevel.NEWEST));
     }
 
     @AfterEach

@@ -39,6 +39,7 @@ class ReleasedTablesTest {
         copy(recorded);
         final List<Extent> saved = List.of(extent(1, 50), extent(LAST_ID + 1, 1));
         final TableIdentity identity = new TableIdentity(-7, 8, 9);
+        final boolean hasIdentity = !recorded.resolveSibling("").endsWith("0.5");
         final List<String> changed;
         try (SqliteExtentTable table = SqliteExtentTable.open(directory)) {
             assertThat(contents(table)).isEqualTo(Files.readAllLines(Path.of(recorded + ".txt")));
@@ -46,7 +47,8 @@ class ReleasedTablesTest {
                     .isThrownBy(() -> table.save(extent(LAST_ID, 1)))
                     .withMessageContaining("must not be reused");
 
-            assertThat(table.loadTableIdentity()).isEqualTo(TableIdentity.UNASSIGNED);
+            assertThat(table.loadTableIdentity())
+                    .isEqualTo(hasIdentity ? TableRecorder.IDENTITY : TableIdentity.UNASSIGNED);
             table.saveTableIdentity(identity);
             table.saveTogether(saved);
             table.remove(LAST_ID - 1);

@@ -3,6 +3,7 @@ package io.stowage.sqlite;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.Segment;
+import io.stowage.client.keeper.TableIdentity;
 import io.stowage.client.space.SpaceClass;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,9 +14,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** Writes the tables for {@link ReleasedTablesTest}. The script {@code released/record} runs it against a release's SDK. */
+/** Writes the tables for {@link ReleasedTablesTest}. The script {@code client/record-release} runs it against a release's SDK. */
 final class TableRecorder {
     static final long LAST_ID = 200;
+
+    /** Tables have an identity from release 0.6 on. */
+    static final TableIdentity IDENTITY = new TableIdentity(7, -0x1234_5678_9abc_def0L, 0x0c_9f3a61L);
 
     private TableRecorder() {}
 
@@ -40,6 +44,7 @@ final class TableRecorder {
                     .mapToObj(id -> extent(id, 9))
                     .toList());
             table.raiseGeneration(5, 3);
+            table.saveTableIdentity(IDENTITY);
             table.remove(22);
             table.remove(LAST_ID);
             table.setProperty("next-id", "201");

@@ -7,9 +7,13 @@ import io.stowage.codecs.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SegmentFenceTest {
     private final Path file;
@@ -28,6 +32,24 @@ class SegmentFenceTest {
             assertThat(hasRun).isFalse();
         }
         return hasRun.get();
+    }
+
+    static List<Path> releases() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src", "test", "resources", "released"))) {
+            return files.sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldEnforceAndRaiseTheEpochThatAReleaseStored(final Path release) throws IOException {
+        Files.copy(release.resolve("fence"), file);
+        fence = SegmentFence.open(file);
+
+        assertThat(changes(FenceRecorder.EPOCH - 1, 1, 1)).isFalse();
+        assertThat(changes(FenceRecorder.EPOCH, 1, 1)).isTrue();
+        assertThat(changes(FenceRecorder.EPOCH + 1, 1, 1)).isTrue();
+        assertThat(SegmentFence.open(file).raise(0)).isEqualTo(FenceRecorder.EPOCH + 1);
     }
 
     @Test

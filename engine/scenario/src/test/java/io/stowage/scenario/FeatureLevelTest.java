@@ -75,7 +75,10 @@ class FeatureLevelTest {
      * holds the final state hash, followed by each entry's position, time, session, length and frame.
      */
     @ParameterizedTest
-    @CsvSource({"2, 19", "2, 34", "2, 44", "3, 1", "3, 2", "3, 3", "4, 1", "4, 2", "4, 3", "5, 1", "5, 2", "5, 3"})
+    @CsvSource({
+        "2, 19", "2, 34", "2, 44", "3, 1", "3, 2", "3, 3", "4, 1", "4, 2", "4, 3", "5, 1", "5, 2", "5, 3", "6, 1",
+        "6, 2", "6, 3"
+    })
     void shouldDecideAsAReleasedVersionAtItsLevel(final int level, final int seed) throws IOException {
         // given
         final String version = FeatureLevel.releaseText(FeatureLevel.release(level));

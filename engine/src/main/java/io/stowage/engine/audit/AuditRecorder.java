@@ -80,7 +80,7 @@ public final class AuditRecorder implements ReplySink {
                 && !(templateId == CheckStopDecoder.TEMPLATE_ID
                         && length > STOP_MODE_OFFSET
                         && buffer.getByte(offset + STOP_MODE_OFFSET) == StopMode.CHECK.value()
-                        && !(level >= FeatureLevel.TABLE_IDENTITY && overridesStopCheck(buffer, offset, length)));
+                        && !(level >= FeatureLevel.V0_6 && overridesStopCheck(buffer, offset, length)));
     }
 
     private static boolean overridesStopCheck(final DirectBuffer buffer, final int offset, final int length) {

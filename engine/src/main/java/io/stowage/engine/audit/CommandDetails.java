@@ -272,7 +272,7 @@ final class CommandDetails {
 
     private void acceptTable(final AcceptTableDecoder command) {
         // Members of older versions record the refused command without its fields.
-        if (tables.cluster.level() >= FeatureLevel.TABLE_IDENTITY) {
+        if (tables.cluster.level() >= FeatureLevel.V0_6) {
             out.field("em").number(command.em());
             out.field("tableVersion")
                     .number(TableVersions.changes(command.tableVersion()))
@@ -282,7 +282,7 @@ final class CommandDetails {
     }
 
     private void override(final BooleanType ignoreUnexplained) {
-        if (ignoreUnexplained == BooleanType.TRUE && tables.cluster.level() >= FeatureLevel.TABLE_IDENTITY) {
+        if (ignoreUnexplained == BooleanType.TRUE && tables.cluster.level() >= FeatureLevel.V0_6) {
             constant("ignoreUnexplained", ignoreUnexplained);
         }
     }

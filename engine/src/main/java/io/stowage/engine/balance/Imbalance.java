@@ -180,7 +180,7 @@ public final class Imbalance {
             if (corrections.isSettled() && targets.isLevelled(position) && (!isFar || mayVary)) {
                 // The accepted load was a single sample, so a chunk that is near its computed target has not drifted.
                 final long gap = Math.abs(targets.load(position) - corrections.uncorrected(position));
-                isTentativelyUneven |= isFar && (gap >= startBytes || cluster.level() < FeatureLevel.TABLE_IDENTITY);
+                isTentativelyUneven |= isFar && (gap >= startBytes || cluster.level() < FeatureLevel.V0_6);
                 return;
             }
             isEven = false;

@@ -217,7 +217,7 @@ public final class ChunkCommands {
                 return false;
             }
         }
-        if (unreported > 0 && cluster.level() >= FeatureLevel.TABLE_IDENTITY) {
+        if (unreported > 0 && cluster.level() >= FeatureLevel.V0_6) {
             replies.send(command, ResultCode.CONFLICT, Reason.REPORTS_MISSING, ems.count(), unreported);
             return false;
         }

@@ -41,7 +41,7 @@ public final class DiskGoneCommand {
         diskGone.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int node = nodes.findByIp(diskGone.ip().high(), diskGone.ip().low());
         if (diskGone.port() == 0
-                && cluster.level() >= FeatureLevel.TABLE_IDENTITY
+                && cluster.level() >= FeatureLevel.V0_6
                 && diskGone.faultPort() != 0
                 && diskGone.fault() != DiskFault.NULL_VAL) {
             noteFault(command, node);

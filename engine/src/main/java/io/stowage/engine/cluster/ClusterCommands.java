@@ -72,7 +72,7 @@ public final class ClusterCommands {
             config.level(level);
         }
         final LoggedLimits logged = LoggedLimits.decode(raiseLevel.limits(), raiseLevel.limit());
-        if (logged != null && cluster.level() >= FeatureLevel.TABLE_IDENTITY) {
+        if (logged != null && cluster.level() >= FeatureLevel.V0_6) {
             tables.loggedLimits.put(logged);
             tables.enforceLimits();
         }

@@ -154,7 +154,7 @@ public final class ExtentManagerCommands {
     }
 
     private boolean checksTables() {
-        return cluster.level() >= FeatureLevel.TABLE_IDENTITY;
+        return cluster.level() >= FeatureLevel.V0_6;
     }
 
     private void replyConnected(final CommandContext command, final int em) {

@@ -231,7 +231,7 @@ final class DrainQueries {
             }
         }
         time.estimate(leftBytes, startBytes - leftBytes, runningMs, imbalance.rounds(), TimeLeft.REPORT_MS);
-        if (cluster.level() >= FeatureLevel.TABLE_IDENTITY && FreeSlots.moveLimit(config) > 0) {
+        if (cluster.level() >= FeatureLevel.V0_6 && FreeSlots.moveLimit(config) > 0) {
             // A manager may read each replica from the draining chunk, whose slots then limit the drain.
             time.allowFor(Math.ceilDiv(mostSegments, FreeSlots.moveLimit(config)));
         }

@@ -211,9 +211,8 @@ public final class RepositionItem extends ReservationItem {
             }
         }
         readsOwnShard = isMove && data > 0 && sourceCount > 0 && cluster.level() >= FeatureLevel.V0_2;
-        readsOriginal = sourceCount > 0
-                && item.readsOriginal() == BooleanType.TRUE
-                && cluster.level() >= FeatureLevel.TABLE_IDENTITY;
+        readsOriginal =
+                sourceCount > 0 && item.readsOriginal() == BooleanType.TRUE && cluster.level() >= FeatureLevel.V0_6;
         decodeSources(item.sources());
         if (sourceCount > sourcesLeft) {
             refuse(ResultCode.MALFORMED, Reason.TOO_MANY_ITEMS, sourcesLeft, sourceCount);

@@ -111,13 +111,16 @@ public final class FeatureLevel {
      *   <li>A fluctuating thin chunk near its computed target does not restart balance.
      * </ul>
      */
-    public static final int TABLE_IDENTITY = 6;
+    public static final int V0_6 = 6;
+
+    /** Version 0.7. */
+    public static final int V0_7 = 7;
 
     /** The highest level that this build supports. */
-    public static final int NEWEST = TABLE_IDENTITY;
+    public static final int NEWEST = V0_7;
 
     private static final int[] RELEASES = {
-        version(0, 1), version(0, 2), version(0, 3), version(0, 4), version(0, 5), version(0, 6)
+        version(0, 1), version(0, 2), version(0, 3), version(0, 4), version(0, 5), version(0, 6), version(0, 7)
     };
 
     private FeatureLevel() {}
@@ -155,7 +158,7 @@ public final class FeatureLevel {
             case ReportSpreadDecoder.TEMPLATE_ID, CheckStopDecoder.TEMPLATE_ID -> V0_4;
             case RevokeDecoder.TEMPLATE_ID -> V0_5;
             case CheckTableDecoder.TEMPLATE_ID, ReportFindingsDecoder.TEMPLATE_ID, AcceptTableDecoder.TEMPLATE_ID ->
-                TABLE_IDENTITY;
+                V0_6;
             default -> V0_1;
         };
     }

@@ -113,7 +113,7 @@ public final class StopCommands {
     }
 
     private boolean ignoresUnexplained() {
-        return cluster.level() >= FeatureLevel.TABLE_IDENTITY && request.ignoreUnexplained() == BooleanType.TRUE;
+        return cluster.level() >= FeatureLevel.V0_6 && request.ignoreUnexplained() == BooleanType.TRUE;
     }
 
     private void refuseAsLocked(final CommandContext command) {

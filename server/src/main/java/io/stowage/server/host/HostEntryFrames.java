@@ -122,7 +122,7 @@ public final class HostEntryFrames {
     /** Encodes the entry that raises the feature level and, from level 6, also sets the limits. */
     public int raiseLevel(final int level, final int release, final LoggedLimits limits) {
         final int length = raiseLevel(level, release);
-        if (level < FeatureLevel.TABLE_IDENTITY) {
+        if (level < FeatureLevel.V0_6) {
             return length;
         }
         header.version(RaiseLevelEncoder.limitsSinceVersion()).blockLength(LIMITS_BLOCK_LENGTH);

@@ -105,8 +105,7 @@ public final class RequestValidator {
             return refuse(ResultCode.MALFORMED, Reason.TRUNCATED, needed, length);
         }
         // A leader sizes its batches of chunk frames by its own setting, which may not be in effect yet.
-        if (length > maxFrameLength
-                && (identity.role() != Role.MEMBER || level.getAsInt() < FeatureLevel.TABLE_IDENTITY)) {
+        if (length > maxFrameLength && (identity.role() != Role.MEMBER || level.getAsInt() < FeatureLevel.V0_6)) {
             return refuse(ResultCode.MALFORMED, Reason.BAD_SIZE, maxFrameLength, length);
         }
         command.wrap(buffer, offset + SBE_HEADER_LENGTH);

@@ -96,7 +96,7 @@ record RecoveredState(
             final LoggedLimits limits = ctx.configuredLimits();
             final int level =
                     upgrade.raiseStandalone((raised, release) -> entries.addRaiseLevel(batch, raised, release, limits));
-            if (engine.level() >= FeatureLevel.TABLE_IDENTITY && !limits.equals(engine.loggedLimits())) {
+            if (engine.level() >= FeatureLevel.V0_6 && !limits.equals(engine.loggedLimits())) {
                 entries.addRaiseLevel(batch, level, FeatureLevel.release(level), limits);
             }
             final boolean isCopy = journal.lock().isCopy() && engine.isStarted();

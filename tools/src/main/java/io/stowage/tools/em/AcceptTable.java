@@ -48,7 +48,7 @@ final class AcceptTable extends ActionCommand {
 
     @Override
     protected int run(final BlockingOperator operator) {
-        FeatureLevelChecks.require(operator, FeatureLevel.TABLE_IDENTITY, "accepting a table");
+        FeatureLevelChecks.require(operator, FeatureLevel.V0_6, "accepting a table");
         final String table = version == 0 ? "none" : TableVersions.format(version);
         if (version != 0) {
             if (!force) {

@@ -34,7 +34,7 @@ public final class MemberLimits {
         store = new SnapshotStore(ctx.directory());
         final Limits recorded = Objects.requireNonNullElse(LimitsFile.read(ctx.directory()), ctx.limits());
         // Below level 6, an earlier release may have run here since the initial limits were recorded.
-        final Limits tables = level < FeatureLevel.TABLE_IDENTITY ? recorded : store.initialLimits(recorded);
+        final Limits tables = level < FeatureLevel.V0_6 ? recorded : store.initialLimits(recorded);
         if (!tables.equals(store.initialLimits(ctx.limits()))) {
             store.recordInitialLimits(tables);
         }

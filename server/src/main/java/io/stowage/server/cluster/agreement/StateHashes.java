@@ -216,7 +216,7 @@ public final class StateHashes {
         final int level = levels.commonLevel();
         final LoggedLimits logged = engine.loggedLimits();
         final LoggedLimits next = logged == null ? limits.inEffect() : levels.commonLimits(logged);
-        final boolean changesLimits = level >= FeatureLevel.TABLE_IDENTITY && !next.equals(logged);
+        final boolean changesLimits = level >= FeatureLevel.V0_6 && !next.equals(logged);
         if (replies.isLeading() && (level > engine.level() || changesLimits)) {
             hashPublisher.raiseLevel(level, next);
         }

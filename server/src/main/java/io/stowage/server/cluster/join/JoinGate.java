@@ -189,7 +189,7 @@ public final class JoinGate implements AutoCloseable {
 
     /** Voters of earlier releases do not allow for long ballots. */
     private long longestBallotNs() {
-        return canCandidateHide() && member.featureLevel() < FeatureLevel.TABLE_IDENTITY
+        return canCandidateHide() && member.featureLevel() < FeatureLevel.V0_6
                 ? ctx.elections().longestCandidateTimeoutNs()
                 : BallotBackoff.LONGEST_NS;
     }

@@ -497,7 +497,7 @@ public final class StowageService implements ClusteredService {
         }
         final int level = raise.level();
         final LoggedLimits proposed =
-                level < FeatureLevel.TABLE_IDENTITY ? null : LoggedLimits.decode(raise.limits(), raise.limit());
+                level < FeatureLevel.V0_6 ? null : LoggedLimits.decode(raise.limits(), raise.limit());
         raise(level, (int) raise.release(), proposed != null ? limits.accept(proposed) : limits.inEffect(), timestamp);
         coordinator().proposeRaise();
 
@@ -513,7 +513,7 @@ public final class StowageService implements ClusteredService {
         if (initial == null) {
             refreshLimits();
         } else {
-            raise(FeatureLevel.TABLE_IDENTITY, FeatureLevel.release(FeatureLevel.TABLE_IDENTITY), initial, timestamp);
+            raise(FeatureLevel.V0_6, FeatureLevel.release(FeatureLevel.V0_6), initial, timestamp);
             if (replies().isLeading()) {
                 // An earlier release that joins late ignores the session's limits, but stops at this message.
                 host.hashPublisher().raiseLevel(engine.level(), initial);
@@ -525,7 +525,7 @@ public final class StowageService implements ClusteredService {
     private void raise(final int level, final int release, final LoggedLimits next, final long timestamp) {
         if (upgrade.raise(level, release, raiseEntry(timestamp, next))) {
             termLogger.onFeatureLevel(level);
-        } else if (level >= FeatureLevel.TABLE_IDENTITY && !next.equals(engine.loggedLimits())) {
+        } else if (level >= FeatureLevel.V0_6 && !next.equals(engine.loggedLimits())) {
             raiseEntry(timestamp, next).write(level, release);
             if (replies().isLeading() && ctx.snapshots().isOn()) {
                 // A new member does not know the limits of entries below level 6, so it must start after them.
