@@ -139,7 +139,7 @@ private:
     }
 
 public:
-    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(69);
+    static constexpr std::uint16_t SBE_BLOCK_LENGTH = static_cast<std::uint16_t>(70);
     static constexpr std::uint16_t SBE_TEMPLATE_ID = static_cast<std::uint16_t>(50);
     static constexpr std::uint16_t SBE_SCHEMA_ID = static_cast<std::uint16_t>(5707);
     static constexpr std::uint16_t SBE_SCHEMA_VERSION = static_cast<std::uint16_t>(7);
@@ -197,7 +197,7 @@ public:
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint16_t sbeBlockLength() SBE_NOEXCEPT
     {
-        return static_cast<std::uint16_t>(69);
+        return static_cast<std::uint16_t>(70);
     }
 
     SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t sbeBlockAndHeaderLength() SBE_NOEXCEPT
@@ -709,6 +709,71 @@ public:
         return *this;
     }
 
+    SBE_NODISCARD static const char *reconnectsMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+    {
+        switch (metaAttribute)
+        {
+            case MetaAttribute::PRESENCE: return "optional";
+            default: return "";
+        }
+    }
+
+    static SBE_CONSTEXPR std::uint16_t reconnectsId() SBE_NOEXCEPT
+    {
+        return 7;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t reconnectsSinceVersion() SBE_NOEXCEPT
+    {
+        return 7;
+    }
+
+    SBE_NODISCARD bool reconnectsInActingVersion() SBE_NOEXCEPT
+    {
+        return m_actingVersion >= reconnectsSinceVersion();
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t reconnectsEncodingOffset() SBE_NOEXCEPT
+    {
+        return 69;
+    }
+
+    SBE_NODISCARD static SBE_CONSTEXPR std::size_t reconnectsEncodingLength() SBE_NOEXCEPT
+    {
+        return 1;
+    }
+
+    SBE_NODISCARD std::uint8_t reconnectsRaw() const SBE_NOEXCEPT
+    {
+        if (m_actingVersion < 7)
+        {
+            return static_cast<std::uint8_t>(255);
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 69, sizeof(std::uint8_t));
+        return (val);
+    }
+
+    SBE_NODISCARD BooleanType::Value reconnects() const
+    {
+        if (m_actingVersion < 7)
+        {
+            return BooleanType::NULL_VALUE;
+        }
+
+        std::uint8_t val;
+        std::memcpy(&val, m_buffer + m_offset + 69, sizeof(std::uint8_t));
+        return BooleanType::get((val));
+    }
+
+    ConnectEm &reconnects(const BooleanType::Value value) SBE_NOEXCEPT
+    {
+        std::uint8_t val = (value);
+        std::memcpy(m_buffer + m_offset + 69, &val, sizeof(std::uint8_t));
+        return *this;
+    }
+
 template<typename CharT, typename Traits>
 friend std::basic_ostream<CharT, Traits> & operator << (
     std::basic_ostream<CharT, Traits> &builder, const ConnectEm &_writer)
@@ -748,6 +813,10 @@ friend std::basic_ostream<CharT, Traits> & operator << (
     builder << ", ";
     builder << R"("tableVersion": )";
     builder << +writer.tableVersion();
+
+    builder << ", ";
+    builder << R"("reconnects": )";
+    builder << '"' << writer.reconnects() << '"';
 
     builder << '}';
 

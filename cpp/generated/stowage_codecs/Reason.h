@@ -135,6 +135,7 @@ public:
         TABLE_OUTDATED = static_cast<std::uint16_t>(114),
         UNEXPLAINED_SEGMENTS = static_cast<std::uint16_t>(115),
         LISTING_DISKS = static_cast<std::uint16_t>(116),
+        LOSS_DIFFERS = static_cast<std::uint16_t>(117),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
     };
@@ -247,6 +248,7 @@ public:
             case static_cast<std::uint16_t>(114): return TABLE_OUTDATED;
             case static_cast<std::uint16_t>(115): return UNEXPLAINED_SEGMENTS;
             case static_cast<std::uint16_t>(116): return LISTING_DISKS;
+            case static_cast<std::uint16_t>(117): return LOSS_DIFFERS;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
 
@@ -361,6 +363,7 @@ public:
             case TABLE_OUTDATED: return "TABLE_OUTDATED";
             case UNEXPLAINED_SEGMENTS: return "UNEXPLAINED_SEGMENTS";
             case LISTING_DISKS: return "LISTING_DISKS";
+            case LOSS_DIFFERS: return "LOSS_DIFFERS";
             case NULL_VALUE: return "NULL_VALUE";
         }
 

@@ -4,6 +4,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.space.FreeRequest;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.codecs.AcceptLossEncoder;
 import io.stowage.codecs.AcceptTableEncoder;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CancelRemovalEncoder;
@@ -426,6 +427,18 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long acceptTable(final int em, final long version) {
         return send(begin(new AcceptTableEncoder()).em(em).tableVersion(version));
+    }
+
+    /**
+     * Gives up the segments that an extent manager's table has lacked since a restart. Their disks can then be removed or
+     * stopped, although they may hold the only copies. Needs feature level 7.
+     *
+     * @param em the extent manager's id.
+     * @param segments the number of missing segments, as in the {@code TABLE_INCOMPLETE} fault; any other is refused.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long acceptLoss(final int em, final long segments) {
+        return send(begin(new AcceptLossEncoder()).em(em).segments(segments));
     }
 
     /**

@@ -339,8 +339,11 @@ public final class ResultText {
                 ofRefusedTable("EM", reason, expected, found);
             case UNEXPLAINED_SEGMENTS ->
                 "chunk " + found + " holds segments that the table of extent manager " + expected
-                        + " does not account for; start it with its newest table or a rebuilt one, delete the segments if they are obsolete,"
+                        + " does not account for; start it with its newest table or a rebuilt one, follow 'stowage health' if the segments are obsolete,"
                         + " or disregard them with --ignore-unexplained";
+            case LOSS_DIFFERS ->
+                "the extent manager's table lacks " + expected + " segments, not " + found
+                        + "; check its id and the number in 'stowage health'";
             case LISTING_DISKS ->
                 "extent manager " + expected
                         + " has just started and is still listing the disks; try again in a few seconds";

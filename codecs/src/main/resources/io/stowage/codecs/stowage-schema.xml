@@ -242,6 +242,7 @@
       <validValue name="REFRESH_UNPROTECTED" sinceVersion="6" description="Within the last minute, stale segments were overwritten in place while the others had no redundancy; found: how many extents, expected: a chunk">42</validValue>
       <validValue name="DISKS_UNLISTED" sinceVersion="6" description="Live chunks have not answered the listing of an extent manager since its start; found: how many, expected: one of them">43</validValue>
       <validValue name="TABLE_SUSPECT" sinceVersion="6" description="The disks contradict an extent manager's table; found: for how many extents, expected: a chunk">44</validValue>
+      <validValue name="TABLE_INCOMPLETE" sinceVersion="7" description="After a restart, an extent manager reported fewer segments than were counted for it; found: how many are missing, expected: on how many chunks">45</validValue>
       <validValue name="STORAGE_DAMAGED" sinceVersion="6" description="A member has found damage in its log, snapshots or their indexes. Subject: the member id">80</validValue>
     </enum>
     <enum name="ApplicationCall" encodingType="uint8" sinceVersion="5" description="A call from an extent manager to its table, its storage daemons or a listener">
@@ -427,6 +428,7 @@
       <validValue name="TABLE_OUTDATED" sinceVersion="6" description="The extent table is older than the recorded one, or has diverged from it. Expected: the recorded table version, or 0; found: the claimed one">114</validValue>
       <validValue name="UNEXPLAINED_SEGMENTS" sinceVersion="6" description="The chunk holds segments that their extent manager's table does not account for. Expected: the extent manager; found: the chunk">115</validValue>
       <validValue name="LISTING_DISKS" sinceVersion="6" description="An extent manager has just started and is still listing the disks; try again. Expected: the extent manager; found: the chunk">116</validValue>
+      <validValue name="LOSS_DIFFERS" sinceVersion="7" description="The extent manager's table lacks another number of segments than the command accepts. Expected: the missing segments; found: the accepted ones">117</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster settings, which are stored in the log">
       <validValue name="EXTENT_BYTES" description="Size of an extent, bytes">1</validValue>
@@ -468,6 +470,7 @@
       <validValue name="SINK_FAST_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier, pinned data included, from which it sinks in mode FAST, parts per million">37</validValue>
       <validValue name="ELEVATE_LOAD_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier up to which extents are elevated, parts per million">38</validValue>
       <validValue name="RESTORE_WAIT_MS" sinceVersion="5" description="The longest that reservations wait for space reports after a restore, from when the first extent manager connects, milliseconds">39</validValue>
+      <validValue name="RESTART_LOSS_TOLERANCE" sinceVersion="7" description="Segments that the first report of a restarted extent manager may lack before its table counts as incomplete">40</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is instructed to do">
       <validValue name="HAND_OVER" description="Give up leadership; the other members elect the successor">1</validValue>
@@ -734,6 +737,7 @@
     <field name="tableSender" id="4" type="uint32" sinceVersion="6" description="Extent manager id that is stored in the table; 0: none"/>
     <field name="tableId" id="5" type="int64" sinceVersion="6" description="Lineage id, which all versions of the table share; 0: none"/>
     <field name="tableVersion" id="6" type="int64" sinceVersion="6" description="Change count in the upper 40 bits, and 24 random bits. Without a stored identity: count 0 and a non-zero hash of the contents"/>
+    <field name="reconnects" id="7" type="BooleanType" presence="optional" sinceVersion="7" description="This process has connected before, so it has not restarted on another table"/>
   </sbe:message>
 
   <sbe:message name="RemoveEm" id="51" description="Unregisters an extent manager and deletes its rows, reservations, quotas and minimum shares, in one command">
@@ -1087,6 +1091,12 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="em" id="2" type="uint32" description="Extent manager id; it need not be registered"/>
     <field name="tableVersion" id="3" type="int64" description="Version of the table, as in the refusal; 0: withdraws the acceptance"/>
+  </sbe:message>
+
+  <sbe:message name="AcceptLoss" id="91" sinceVersion="7" description="Gives up the segments that an extent manager's table has lacked since a restart, so that they block no removal or stop check. Needs feature level 7">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="em" id="2" type="uint32" description="Extent manager id"/>
+    <field name="segments" id="3" type="int64" description="Number of missing segments, as in the fault TABLE_INCOMPLETE; any other number is refused"/>
   </sbe:message>
 
   <!-- Members of a cluster: in its replicated log, but not in the state or the journal. -->

@@ -41,6 +41,7 @@ class PackagesTest {
             Map.entry("RevocationTable", List.of("cluster")),
             Map.entry("AcceptanceTable", List.of("extentmanager")),
             Map.entry("UnexplainedTable", List.of("extentmanager", "chunk")),
+            Map.entry("ShortfallTable", List.of("space", "extentmanager", "chunk")),
             Map.entry("SpreadTable", List.of("spread")),
             Map.entry("AuditTable", List.of("audit")),
             Map.entry("AuditClientTable", List.of("audit")),

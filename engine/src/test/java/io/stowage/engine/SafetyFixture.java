@@ -65,6 +65,16 @@ final class SafetyFixture extends EngineFixture {
         return local.reply(new ChunksReplyDecoder());
     }
 
+    List<Integer> unexplainedChunks() {
+        final List<Integer> chunks = new ArrayList<>();
+        for (final ChunksReplyDecoder.RowsDecoder row : chunks().rows()) {
+            if (row.unexplainedEm() != 0) {
+                chunks.add((int) row.chunk());
+            }
+        }
+        return chunks;
+    }
+
     long safetyVersion() {
         return chunks().safetyVersion();
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CheckStopEncoder;
 import io.stowage.codecs.CheckStopReplyDecoder;
-import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CompleteRemovalEncoder;
 import io.stowage.codecs.RaiseChunkIdsEncoder;
 import io.stowage.codecs.Reason;
@@ -17,7 +16,6 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.state.FeatureLevel;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +58,7 @@ class UnexplainedSegmentsTest {
                 }
             }
             report(em, BooleanType.FALSE, from, to, rows);
-            assertThat(marked())
+            assertThat(fixture.unexplainedChunks())
                     .as("seed %d", seed)
                     .hasSameElementsAs(model.stream().flatMap(Set::stream).toList());
         }
@@ -75,25 +73,25 @@ class UnexplainedSegmentsTest {
         fixture.heartbeat(
                 EM, beat -> beat.unknownSegments(1).unknownChunk(2).header().incarnation(2));
         fixture.heartbeat(EM, beat -> beat.header().incarnation(2));
-        assertThat(marked()).containsExactly(2);
+        assertThat(fixture.unexplainedChunks()).containsExactly(2);
 
         fixture.removeEm(EM);
         fixture.connectEm(EM, 1);
-        assertThat(marked()).isEmpty();
+        assertThat(fixture.unexplainedChunks()).isEmpty();
     }
 
     @Test
     void shouldUseTheHeartbeatOfAnOlderClient() {
         fixture.heartbeat(EM, beat -> beat.unknownSegments(4).unknownChunk(3));
-        assertThat(marked()).containsExactly(3);
+        assertThat(fixture.unexplainedChunks()).containsExactly(3);
         fixture.heartbeat(EM, beat -> beat.unknownSegments(1).unknownChunk(5));
-        assertThat(marked()).containsExactly(5);
+        assertThat(fixture.unexplainedChunks()).containsExactly(5);
         fixture.heartbeat(EM, _ -> {});
-        assertThat(marked()).isEmpty();
+        assertThat(fixture.unexplainedChunks()).isEmpty();
 
         report(EM, BooleanType.FALSE, 1, LAST, Map.of());
         fixture.heartbeat(EM, beat -> beat.unknownSegments(1).unknownChunk(5));
-        assertThat(marked()).isEmpty();
+        assertThat(fixture.unexplainedChunks()).isEmpty();
     }
 
     @Test
@@ -121,7 +119,7 @@ class UnexplainedSegmentsTest {
 
         assertThat(completeRemoval(BooleanType.TRUE)).isEqualTo(Reason.NONE);
         fixture.addChunk(7, "r1");
-        assertThat(marked()).as("the reused row").isEmpty();
+        assertThat(fixture.unexplainedChunks()).as("the reused row").isEmpty();
     }
 
     @Test
@@ -236,15 +234,5 @@ class UnexplainedSegmentsTest {
         report.findingsCount(0);
         report.examplesCount(0);
         fixture.local.submit(report.encodedLength());
-    }
-
-    private List<Integer> marked() {
-        final List<Integer> chunks = new ArrayList<>();
-        for (final ChunksReplyDecoder.RowsDecoder row : fixture.chunks().rows()) {
-            if (row.unexplainedEm() != 0) {
-                chunks.add((int) row.chunk());
-            }
-        }
-        return chunks;
     }
 }

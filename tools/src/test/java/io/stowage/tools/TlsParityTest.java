@@ -103,6 +103,7 @@ class TlsParityTest {
             em show 1000
             em slots
             em accept-table 1000 9-00beef --force --yes
+            em accept-loss 1000 0 --yes
             recover status
             rebalance pause
             rebalance resume

@@ -1,10 +1,12 @@
 package io.stowage.engine.audit;
 
+import io.stowage.codecs.AcceptLossDecoder;
 import io.stowage.codecs.AcceptTableDecoder;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CancelRemovalDecoder;
 import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.CompleteRemovalDecoder;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.CreatePoolDecoder;
 import io.stowage.codecs.DeclareLostDecoder;
 import io.stowage.codecs.HoldCapabilityDecoder;
@@ -36,6 +38,7 @@ import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.HostText;
 import io.stowage.engine.state.Names;
+import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.BitSet;
@@ -84,6 +87,7 @@ final class CommandDetails {
                 new SetMemberListDecoder(),
                 new CheckStopDecoder(),
                 new AcceptTableDecoder(),
+                new AcceptLossDecoder(),
                 new RevokeDecoder())) {
             decoders.put(decoder.sbeTemplateId(), decoder);
         }
@@ -105,7 +109,7 @@ final class CommandDetails {
         switch (decoder.sbeTemplateId()) {
             case SetConfigDecoder.TEMPLATE_ID -> {
                 final var command = (SetConfigDecoder) decoder;
-                constant("key", command.key());
+                constant("key", asKnownToAllMembers(command.key()));
                 out.field("value").number(command.value());
             }
             case RegisterNodeDecoder.TEMPLATE_ID -> {
@@ -206,6 +210,7 @@ final class CommandDetails {
                 name("subject", command, RevokeDecoder.subjectEncodingOffset());
                 constant("reinstate", command.reinstate());
             }
+            case AcceptLossDecoder.TEMPLATE_ID -> acceptLoss((AcceptLossDecoder) decoder);
             case AcceptTableDecoder.TEMPLATE_ID -> acceptTable((AcceptTableDecoder) decoder);
             default -> {}
         }
@@ -267,6 +272,20 @@ final class CommandDetails {
         final CheckStopDecoder.NodesDecoder nodes = command.nodes();
         while (nodes.hasNext() && !out.isFull()) {
             node(nodes.next().node());
+        }
+    }
+
+    /** Members of version 0.6 cannot name a newer setting, and all members must record the same text. */
+    private ConfigKey asKnownToAllMembers(final ConfigKey key) {
+        final Setting setting = Setting.ofCode(key.value());
+        return setting == null || setting.isKnownAt(tables.cluster.level()) ? key : ConfigKey.SBE_UNKNOWN;
+    }
+
+    private void acceptLoss(final AcceptLossDecoder command) {
+        // Members of older versions record the refused command without its fields.
+        if (tables.cluster.level() >= FeatureLevel.V0_7) {
+            out.field("em").number(command.em());
+            out.field("segments").number(command.segments());
         }
     }
 

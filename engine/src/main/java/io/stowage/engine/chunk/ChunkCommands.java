@@ -26,7 +26,9 @@ import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SafetyVersion;
+import io.stowage.engine.state.ShortfallTable;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.state.UnexplainedSegments;
 import io.stowage.engine.state.UnexplainedTable;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.topology.NodeCommands;
@@ -43,7 +45,9 @@ public final class ChunkCommands {
     private final SafetyVersion safety;
     private final DiskTable disks;
     private final ExtentManagerTable ems;
-    private final UnexplainedTable unexplained;
+    private final UnexplainedTable marks;
+    private final ShortfallTable shortfalls;
+    private final UnexplainedSegments unexplained;
     private final ExtentManagerLiveness liveness;
     private final ChunkStates states;
     private final SpaceAccounting accounting;
@@ -80,7 +84,9 @@ public final class ChunkCommands {
         safety = tables.safety;
         disks = tables.disks;
         ems = tables.ems;
-        unexplained = tables.unexplained;
+        marks = tables.unexplained;
+        shortfalls = tables.shortfalls;
+        unexplained = new UnexplainedSegments(tables);
         liveness = new ExtentManagerLiveness(tables);
         this.topology = topology;
         this.nodeCommands = nodeCommands;
@@ -259,7 +265,8 @@ public final class ChunkCommands {
         quotas.chunkRemoved(command, chunk);
         cluster.chunkRemoved(chunks.id(chunk));
         disks.clearRow(chunk);
-        unexplained.clearRow(chunk);
+        marks.clearRow(chunk);
+        shortfalls.clearChunk(chunk);
         chunks.remove(chunk);
     }
 

@@ -1,6 +1,7 @@
 package io.stowage.engine.dispatch;
 
 import io.stowage.codecs.*;
+import io.stowage.codecs.AcceptLossDecoder;
 import io.stowage.codecs.AcceptTableDecoder;
 import io.stowage.codecs.AuditClientDecoder;
 import io.stowage.codecs.AuditOutcomeDecoder;
@@ -100,6 +101,7 @@ import io.stowage.engine.space.DeltaCommands;
 import io.stowage.engine.space.Deltas;
 import io.stowage.engine.space.DuplicateFilter;
 import io.stowage.engine.space.ExtentWidths;
+import io.stowage.engine.space.FirstReportCheck;
 import io.stowage.engine.space.FreeCommands;
 import io.stowage.engine.space.Grant;
 import io.stowage.engine.space.NominalSize;
@@ -161,6 +163,7 @@ public final class CommandDispatcher {
     private final Readiness readiness;
     private final ExtentWidths widths;
     private final Reports reports;
+    private final FirstReportCheck firstReport;
     private final Reservations reservations;
     private final SpaceAccounting accounting;
     private final Slots slots;
@@ -196,6 +199,7 @@ public final class CommandDispatcher {
         readiness = new Readiness(tables, replies);
         widths = new ExtentWidths(tables);
         reports = new Reports(tables, reservations, settlement, readiness, widths);
+        firstReport = new FirstReportCheck(tables);
         slots = new Slots(tables, candidates, replies);
         quotas = new Quotas(tables, replies);
         slotExpiry = new SlotExpiry(tables, slots, quotas);
@@ -240,6 +244,7 @@ public final class CommandDispatcher {
                 senders,
                 readiness,
                 reports,
+                firstReport,
                 slots,
                 quotas,
                 spreadCommands,
@@ -266,7 +271,7 @@ public final class CommandDispatcher {
         final DuplicateFilter duplicates = new DuplicateFilter(tables);
         freeCommands = new FreeCommands(tables, senders, reservations, duplicates, replies);
         deltaCommands = new DeltaCommands(tables, senders, new Deltas(tables, settlement), duplicates, replies);
-        reportCommands = new ReportCommands(tables, senders, reports, readiness, replies);
+        reportCommands = new ReportCommands(tables, senders, reports, firstReport, readiness, replies);
         audit = new AuditRecorder(tables);
         poolCommands.createDefault();
     }
@@ -389,6 +394,9 @@ public final class CommandDispatcher {
         if (before < FeatureLevel.V0_5 && tables.cluster.level() >= FeatureLevel.V0_5) {
             audit.onEnabled(command);
         }
+        if (before < FeatureLevel.V0_7 && tables.cluster.level() >= FeatureLevel.V0_7) {
+            firstReport.begin();
+        }
         if (before < FeatureLevel.V0_4) {
             tables.safety.outdateAll();
         }
@@ -491,6 +499,7 @@ public final class CommandDispatcher {
             case RevokeDecoder.TEMPLATE_ID -> revoke.revoke(command);
             case CheckTableDecoder.TEMPLATE_ID -> tableCommands.check(command);
             case AcceptTableDecoder.TEMPLATE_ID -> tableCommands.accept(command);
+            case AcceptLossDecoder.TEMPLATE_ID -> tableCommands.acceptLoss(command);
             case ReportFindingsDecoder.TEMPLATE_ID -> findingCommands.report(command);
             default -> onBalanceCommand(command, templateId);
         }

@@ -19,6 +19,7 @@ import io.stowage.engine.command.ReportedCapabilities;
 import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.slots.Quotas;
 import io.stowage.engine.slots.Slots;
+import io.stowage.engine.space.FirstReportCheck;
 import io.stowage.engine.space.Readiness;
 import io.stowage.engine.space.Reports;
 import io.stowage.engine.spread.SpreadCommands;
@@ -30,9 +31,11 @@ import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Setting;
+import io.stowage.engine.state.ShortfallTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
+import io.stowage.engine.state.UnexplainedSegments;
 import io.stowage.engine.table.RowTable;
 
 /** Handles the connection, heartbeats and removal of extent managers. */
@@ -43,6 +46,9 @@ public final class ExtentManagerCommands {
     private final ExtentManagerTable ems;
     private final Readiness readiness;
     private final Reports reports;
+    private final FirstReportCheck firstReport;
+    private final UnexplainedSegments unexplained;
+    private final ShortfallTable shortfalls;
     private final Slots slots;
     private final Quotas quotas;
     private final ExtentManagerLiveness liveness;
@@ -65,6 +71,7 @@ public final class ExtentManagerCommands {
             final ExtentManagers senders,
             final Readiness readiness,
             final Reports reports,
+            final FirstReportCheck firstReport,
             final Slots slots,
             final Quotas quotas,
             final SpreadCommands spread,
@@ -80,11 +87,14 @@ public final class ExtentManagerCommands {
         liveness = new ExtentManagerLiveness(tables);
         shares = new MoveShares(tables);
         modes = new Modes(tables, replies);
+        unexplained = new UnexplainedSegments(tables);
+        shortfalls = tables.shortfalls;
         faults = tables.faults;
         safety = tables.safety;
         this.senders = senders;
         this.readiness = readiness;
         this.reports = reports;
+        this.firstReport = firstReport;
         this.slots = slots;
         this.quotas = quotas;
         this.replies = replies;
@@ -125,6 +135,7 @@ public final class ExtentManagerCommands {
                 quotas.restarted(em);
             }
         }
+        firstReport.onConnect(em, incarnation, connect.reconnects() == BooleanType.TRUE, tableCommands.isProven(em));
         if (!areUnknown) {
             ems.capabilities(em, ReportedCapabilities.effective(command, cluster, capabilities));
         }
@@ -228,7 +239,9 @@ public final class ExtentManagerCommands {
                 .safetyVersion(safety.current())
                 .enabledChunkCapabilities(cluster.enabledCapabilities())
                 .performanceLoadPpm(modes.loadPpm(SpaceClass.PERFORMANCE))
-                .reportWanted(isReportWanted(em))
+                // Not in the reply to a connection, where the request also makes a client drop its prefetched
+                // placements.
+                .reportWanted(unexplained.dependOnNextReport(em) ? BooleanType.TRUE : isReportWanted(em))
                 .repositions(slots.held(em))
                 .sessionTimeoutMs(liveness.sessionTimeoutMs())
                 .expiredReposition(ems.expiredReposition(em));
@@ -322,6 +335,7 @@ public final class ExtentManagerCommands {
         quotas.removeAll(em);
         readiness.clearOwedReport(em);
         findings.onRemoved(em);
+        shortfalls.clearExtentManager(em);
         tableCommands.clearAcceptanceAndRefusal(ems.id(em));
         ems.remove(em);
         replies.send(command, ResultCode.OK);

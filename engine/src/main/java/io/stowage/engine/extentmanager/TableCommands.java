@@ -1,5 +1,6 @@
 package io.stowage.engine.extentmanager;
 
+import io.stowage.codecs.AcceptLossDecoder;
 import io.stowage.codecs.AcceptTableDecoder;
 import io.stowage.codecs.CheckTableDecoder;
 import io.stowage.codecs.ConnectEmDecoder;
@@ -18,6 +19,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Metadata;
 import io.stowage.engine.state.ReservationTable;
+import io.stowage.engine.state.ShortfallTable;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
@@ -31,6 +33,7 @@ import java.util.BitSet;
 public final class TableCommands {
     private final ExtentManagerTable ems;
     private final AcceptanceTable acceptances;
+    private final ShortfallTable shortfalls;
     private final ChunkTable chunks;
     private final SpaceRowTable spaceRows;
     private final ReservationTable reservations;
@@ -40,6 +43,7 @@ public final class TableCommands {
     private final BitSet unlisted;
     private final CheckTableDecoder check = new CheckTableDecoder();
     private final AcceptTableDecoder accept = new AcceptTableDecoder();
+    private final AcceptLossDecoder acceptLoss = new AcceptLossDecoder();
 
     // The claim of the current command.
     private int emId;
@@ -51,6 +55,7 @@ public final class TableCommands {
     public TableCommands(final Tables tables, final ExtentManagers senders, final Replies replies) {
         ems = tables.ems;
         acceptances = tables.acceptances;
+        shortfalls = tables.shortfalls;
         chunks = tables.chunks;
         spaceRows = tables.spaceRows;
         reservations = tables.reservations;
@@ -69,6 +74,13 @@ public final class TableCommands {
                         connect.tableId(),
                         connect.tableVersion())
                 && (isAccepted() || passes(command, verdict(ems.findById(emId))));
+    }
+
+    /** Returns whether the table that {@link #admits} has just admitted is the recorded one, or a successor of it. */
+    boolean isProven(final int em) {
+        return state == TableState.IDENTIFIED
+                && tableId == ems.metadata(em, Metadata.TABLE_ID)
+                && verdict(em) == Reason.NONE;
     }
 
     /** Drops a restored record that the admitted table replaces. The client must not take it as proof of being the newest. */
@@ -154,6 +166,26 @@ public final class TableCommands {
         } else {
             replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, acceptances.capacity(), acceptances.count());
         }
+    }
+
+    /**
+     * Gives up the segments that an incomplete table lacks. The command must name their number, so that it cannot also
+     * accept a loss that happened after the operator looked.
+     */
+    public void acceptLoss(final CommandContext command) {
+        acceptLoss.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        final int em = ems.findById((int) acceptLoss.em());
+        if (em == RowTable.NONE) {
+            replies.send(command, ResultCode.UNKNOWN_EM, Reason.NONE, 0, acceptLoss.em());
+            return;
+        }
+        final long missing = shortfalls.missingSegments(em);
+        if (acceptLoss.segments() != missing) {
+            replies.send(command, ResultCode.CONFLICT, Reason.LOSS_DIFFERS, missing, acceptLoss.segments());
+            return;
+        }
+        shortfalls.clearExtentManager(em);
+        replies.send(command, ResultCode.OK);
     }
 
     /** Relaxes the records of a restored backup, and drops its acceptances, which may have been used since. */

@@ -27,7 +27,7 @@ import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;
-import io.stowage.engine.state.UnexplainedTable;
+import io.stowage.engine.state.UnexplainedSegments;
 import io.stowage.engine.table.RowTable;
 import java.util.function.IntPredicate;
 
@@ -37,7 +37,7 @@ final class ChunkQueries {
     private final NodeTable nodes;
     private final DomainTable domains;
     private final StopNodeTable stopNodes;
-    private final UnexplainedTable unexplained;
+    private final UnexplainedSegments unexplained;
     private final ExtentManagerTable ems;
     private final SafetyVersion safety;
     private final PoolTable pools;
@@ -57,7 +57,7 @@ final class ChunkQueries {
         nodes = tables.nodes;
         domains = tables.domains;
         stopNodes = tables.stopNodes;
-        unexplained = tables.unexplained;
+        unexplained = new UnexplainedSegments(tables);
         ems = tables.ems;
         safety = tables.safety;
         pools = tables.pools;

@@ -69,6 +69,7 @@ final class FaultQueries {
         ofHost.clear();
         host.accept(ofHost);
         addLimits();
+        addIncompleteTables();
         if (cluster.restoredAtMs() != 0) {
             addRestore(ofHost, query.timestampMs());
         }
@@ -113,6 +114,19 @@ final class FaultQueries {
             restore.expected = cluster.restoredAtMs();
             restore.found = outdated;
             restore.reason = restoreWait.awaited(nowMs) > 0 ? Reason.REPORTS_MISSING : Reason.NONE;
+        }
+    }
+
+    /** These come from the state, because nobody would report them again after a restart of the server. */
+    private void addIncompleteTables() {
+        for (int em = 0; em < ems.highWater(); em++) {
+            final long missing = tables.shortfalls.missingSegments(em);
+            // The last entry is kept for the summary of a restore.
+            if (missing > 0 && ofHost.count() < Troubles.CAPACITY - 1) {
+                final Trouble fault = ofHost.add(TroubleKind.TABLE_INCOMPLETE, ems.id(em));
+                fault.found = missing;
+                fault.expected = tables.shortfalls.affectedChunks(em);
+            }
         }
     }
 

@@ -40,6 +40,7 @@ public final class ReportCommands {
     private final OpenReportTable open;
     private final ReportQueue queue;
     private final Reports reports;
+    private final FirstReportCheck firstReport;
     private final Readiness readiness;
     private final Troubles faults;
     private final Replies replies;
@@ -52,6 +53,7 @@ public final class ReportCommands {
             final Tables tables,
             final ExtentManagers senders,
             final Reports reports,
+            final FirstReportCheck firstReport,
             final Readiness readiness,
             final Replies replies) {
         faults = tables.faults;
@@ -62,6 +64,7 @@ public final class ReportCommands {
         open = tables.openReports;
         this.senders = senders;
         this.reports = reports;
+        this.firstReport = firstReport;
         this.readiness = readiness;
         queue = new ReportQueue(tables);
         this.replies = replies;
@@ -212,6 +215,7 @@ public final class ReportCommands {
             found = widths;
         }
         if (fault == Reason.NONE) {
+            firstReport.onReport(em);
             reports.apply(em, widths);
             senders.markSeen(command, em);
             faults.settle(TroubleKind.REPORT_REFUSED, ems.id(em));

@@ -28,6 +28,8 @@ import io.stowage.engine.table.TableMemory;
  *  576 the {@link Safety} fields, 8 bytes each; then the {@link Answer} fields of each stop check, 8 bytes each
  *  from level 6 on:
  *  896 the {@link Metadata} fields, 8 bytes each
+ *  from level 7 on:
+ *  944 the incarnation that the totals belong to    952 a bit for each slot that was open at its end
  * </pre>
  */
 public final class ExtentManagerTable extends RowTable {
@@ -63,8 +65,10 @@ public final class ExtentManagerTable extends RowTable {
     private static final int ANSWERS = SAFETY + Safety.values().length * Long.BYTES;
     private static final int ANSWER_STRIDE = Answer.values().length * Long.BYTES;
     private static final int METADATA = ANSWERS + StopCheckTable.CHECKS * ANSWER_STRIDE;
+    private static final int COUNTED_INCARNATION = METADATA + Metadata.values().length * Long.BYTES;
+    private static final int INHERITED_SLOTS = COUNTED_INCARNATION + Long.BYTES;
     private static final int[] ROW_LENGTHS = {
-        FIRST_REPOSITION, ALIVE_AT, SAFETY, METADATA, METADATA, METADATA + Metadata.values().length * Long.BYTES
+        FIRST_REPOSITION, ALIVE_AT, SAFETY, METADATA, METADATA, COUNTED_INCARNATION, INHERITED_SLOTS + Long.BYTES
     };
 
     private final LongIndex byId;
@@ -326,6 +330,37 @@ public final class ExtentManagerTable extends RowTable {
 
     public void metadata(final int row, final Metadata field, final long value) {
         buffer.putLong(offset(row) + METADATA + field.ordinal() * Long.BYTES, value);
+    }
+
+    /**
+     * Returns whether the totals come from an earlier process, whose table the running one may not have. Meaningful from
+     * feature level 7 on.
+     */
+    public boolean awaitsFirstReport(final int row) {
+        return buffer.getLong(offset(row) + COUNTED_INCARNATION) != incarnation(row);
+    }
+
+    /** Notes that the totals describe the table of the process with this incarnation. */
+    public void totalsBelongTo(final int row, final long incarnation) {
+        buffer.putLong(offset(row) + COUNTED_INCARNATION, incarnation);
+        buffer.putLong(offset(row) + INHERITED_SLOTS, 0);
+    }
+
+    /** Notes that the process which the totals describe has ended, and which reservations it left. */
+    public void awaitFirstReport(final int row) {
+        long openSlots = 0;
+        for (int slot = 0; slot < Limits.VERSIONS_IN_FLIGHT; slot++) {
+            if (version(row, slot) != 0) {
+                openSlots |= 1L << slot;
+            }
+        }
+        buffer.putLong(offset(row) + COUNTED_INCARNATION, 0);
+        buffer.putLong(offset(row) + INHERITED_SLOTS, openSlots);
+    }
+
+    /** Returns whether a slot's reservations were made by the process that the totals describe. */
+    public boolean isInherited(final int row, final int slot) {
+        return (buffer.getLong(offset(row) + INHERITED_SLOTS) & (1L << slot)) != 0;
     }
 
     /** Returns whether the extent manager has segments or reservations, or may have some that are not reported yet. */

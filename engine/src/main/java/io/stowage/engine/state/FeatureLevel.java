@@ -1,5 +1,6 @@
 package io.stowage.engine.state;
 
+import io.stowage.codecs.AcceptLossDecoder;
 import io.stowage.codecs.AcceptTableDecoder;
 import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.CheckTableDecoder;
@@ -113,7 +114,13 @@ public final class FeatureLevel {
      */
     public static final int V0_6 = 6;
 
-    /** Version 0.7. */
+    /**
+     * Version 0.7.
+     *
+     * <ul>
+     *   <li>Segments that are missing from the first report after a restart on an unproven table are unexplained.
+     * </ul>
+     */
     public static final int V0_7 = 7;
 
     /** The highest level that this build supports. */
@@ -159,6 +166,7 @@ public final class FeatureLevel {
             case RevokeDecoder.TEMPLATE_ID -> V0_5;
             case CheckTableDecoder.TEMPLATE_ID, ReportFindingsDecoder.TEMPLATE_ID, AcceptTableDecoder.TEMPLATE_ID ->
                 V0_6;
+            case AcceptLossDecoder.TEMPLATE_ID -> V0_7;
             default -> V0_1;
         };
     }

@@ -62,6 +62,7 @@ public final class Tables implements AutoCloseable {
     public final StopNodeTable stopNodes;
     public final AcceptanceTable acceptances;
     public final UnexplainedTable unexplained;
+    public final ShortfallTable shortfalls;
     public final ExampleExtents examples;
     public final SafetyVersion safety;
     public final ProbeRings rings;
@@ -107,6 +108,7 @@ public final class Tables implements AutoCloseable {
         stopNodes = new StopNodeTable(memory, limit.nodes());
         acceptances = new AcceptanceTable(memory);
         unexplained = new UnexplainedTable(memory, limit.chunks());
+        shortfalls = new ShortfallTable(memory, limit.chunks(), limit.extentManagers());
         examples = new ExampleExtents(limit.extentManagers());
         safety = new SafetyVersion(cluster, steering, stopChecks, ems);
         rings = new ProbeRings(cluster, nodes);
@@ -139,7 +141,8 @@ public final class Tables implements AutoCloseable {
                                 stopNodes,
                                 revocations,
                                 acceptances,
-                                unexplained))
+                                unexplained,
+                                shortfalls))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(
@@ -277,6 +280,7 @@ public final class Tables implements AutoCloseable {
         quotas.rebuildIndex(ems);
         extentWidths.rebuildIndex();
         disks.rebuildIndex();
+        shortfalls.rebuildIndex();
         rings.invalidate();
         stagedRows.rebuildIndex(openReports);
         limits.rebuild(chunks);

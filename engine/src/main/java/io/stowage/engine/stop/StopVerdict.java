@@ -13,7 +13,7 @@ import io.stowage.engine.state.StopCheckTable;
 import io.stowage.engine.state.StopCheckTable.Field;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
-import io.stowage.engine.state.UnexplainedTable;
+import io.stowage.engine.state.UnexplainedSegments;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ final class StopVerdict {
     private final StopInference inference;
     private final ChunkTable chunks;
     private final StopNodeTable sets;
-    private final UnexplainedTable unexplained;
+    private final UnexplainedSegments unexplained;
     private final ExtentManagerLiveness liveness;
 
     /** The evidence for each extent manager row, or null if it has no data on the nodes. */
@@ -43,7 +43,7 @@ final class StopVerdict {
         checks = tables.stopChecks;
         chunks = tables.chunks;
         sets = tables.stopNodes;
-        unexplained = tables.unexplained;
+        unexplained = new UnexplainedSegments(tables);
         liveness = new ExtentManagerLiveness(tables);
         reports = new SpreadReports(tables);
         inference = new StopInference(tables);
@@ -84,13 +84,20 @@ final class StopVerdict {
             return ofTable;
         } else if (liveness.isListingDisks(em, nowMs)) {
             return StopBasis.LISTING_DISKS;
+        } else if (unexplainedChunkId(em, check) != 0) {
+            return StopBasis.UNEXPLAINED_SEGMENTS;
         }
-        return unexplainedChunkId(em, check) == 0 ? ofTable : StopBasis.UNEXPLAINED_SEGMENTS;
+        // A process on an empty table approves every stop, and can do so before its first report has exposed it.
+        final boolean approves = ofTable == StopBasis.COUNTED || ofTable == StopBasis.INFERRED;
+        return approves && unexplained.dependOnNextReport(em) ? StopBasis.AWAITED : ofTable;
     }
 
     private int unexplainedChunkId(final int em, final int check) {
-        for (int chunk = 0; chunk < unexplained.highWater(); chunk++) {
-            if (unexplained.isMarked(chunk, em) && sets.isIn(chunks.node(chunk), check)) {
+        if (unexplained.isEmpty()) {
+            return 0;
+        }
+        for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
+            if (chunks.isUsed(chunk) && sets.isIn(chunks.node(chunk), check) && unexplained.areOn(chunk, em)) {
                 return chunks.id(chunk);
             }
         }

@@ -269,6 +269,10 @@ public enum HealthCode {
             "An extent manager was started with an [outdated, foreign or empty table](../operating/extent-table.md), and refused. Nothing was changed.",
             "check the mount and start it with its newest table; if that is lost, rebuild it from the disks; only if you cannot, 'stowage em accept-table EM NAME'",
             Level.WARN),
+    TABLE_INCOMPLETE(
+            "An extent manager restarted, and then reported fewer segments than it had. Its table is [probably empty or old](../operating/extent-table.md#a-table-is-incomplete). The missing segments block removals and stop checks, but their space counts as free.",
+            "stop it, check the mount, and start it with its newest table; only if the segments were deleted or are given up, 'stowage em accept-loss EM SEGMENTS'",
+            Level.ERROR),
     TABLE_SUSPECT(
             "The disks contradict an extent manager's table, so it is probably old or foreign. Until its restart, it deletes and overwrites nothing on its own.",
             "restart it with its newest table, or rebuild that from the disks; if this is the right one, restart it once repairs have ended and lost extents are deleted",

@@ -14,6 +14,7 @@ final class TableFindings {
 
     static void add(final List<Finding> findings, final List<TroubleRow> faults) {
         addRefused(findings, ofKind(faults, TroubleKind.TABLE_REFUSED));
+        addIncomplete(findings, ofKind(faults, TroubleKind.TABLE_INCOMPLETE));
         add(
                 findings,
                 ofKind(faults, TroubleKind.TABLE_SUSPECT),
@@ -74,6 +75,27 @@ final class TableFindings {
                                     .map(row -> TableVersions.format(row.found()))
                                     .toList()));
         }
+    }
+
+    private static void addIncomplete(final List<Finding> findings, final List<TroubleRow> rows) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        final long missing = rows.stream().mapToLong(TroubleRow::found).sum();
+        final List<Concern> ems = rows.stream()
+                .map(row -> concern(
+                        row,
+                        "its table lacks " + Figures.count(row.found(), "segment") + " on "
+                                + Figures.count(row.expected(), "chunk")))
+                .toList();
+        findings.add(Finding.of(
+                        HealthCode.TABLE_INCOMPLETE,
+                        Figures.count(missing, "segment")
+                                + " vanished from the reports when an extent manager restarted",
+                        ems)
+                .naming(
+                        "SEGMENTS",
+                        rows.stream().map(row -> Long.toString(row.found())).toList()));
     }
 
     /** Returns the suffix that names a fault's example extents, or an empty string. */

@@ -89,18 +89,21 @@ public enum Invariant {
     /** Wrong tables: they are refused without effect, and the right table can read every write that the disks held. */
     S27,
     /** Tables without an identity: on an earlier or empty one, the keeper's own calls destroy no write. */
-    S28;
+    S28,
+    /** Managers without a keeper: the totals alone prevent a removal or stop that a wrong table would make unsafe. */
+    S29;
 
     /** Returns a runner of the kind of simulation that checks this invariant. */
     BiFunction<Long, Integer, String> runner() {
         return switch (this) {
             case S27 -> new LoadedTableRun();
             case S28 -> new LoadedTableRun.WithoutIdentity();
+            case S29 -> new LoadedTableRun.WithoutKeeper();
             default -> needsKeeper() ? new LoadedSafetyRun() : new LoadedRun();
         };
     }
 
-    /** Returns whether this invariant is checked with the real keeper, instead of by {@code Simulation}. */
+    /** Returns whether this invariant is checked by a simulation of data safety or of wrong tables, instead of by {@code Simulation}. */
     boolean needsKeeper() {
         return compareTo(S13) >= 0 && this != S15;
     }

@@ -16,6 +16,16 @@ public sealed class LoadedTableRun implements BiFunction<Long, Integer, String> 
         }
     }
 
+    /** Runs it with a manager that has no keeper. */
+    public static final class WithoutKeeper extends LoadedTableRun {
+        public WithoutKeeper() {}
+
+        @Override
+        SimulationOptions options(final long seed, final int steps) {
+            return super.options(seed, steps).without(TableSimulation.KEEPER);
+        }
+    }
+
     public LoadedTableRun() {}
 
     SimulationOptions options(final long seed, final int steps) {

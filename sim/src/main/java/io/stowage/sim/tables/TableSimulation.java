@@ -31,6 +31,9 @@ public final class TableSimulation {
     /** The name in {@link SimulationOptions#without()} that makes the tables store no identity. */
     public static final String IDENTITY = "identity";
 
+    /** The name in {@link SimulationOptions#without()} that selects a manager without a keeper, which never lists a disk. */
+    public static final String KEEPER = "keeper";
+
     private static final int PATIENCE_MS = 120_000;
 
     private final History history;
@@ -58,6 +61,9 @@ public final class TableSimulation {
 
     /** Runs one history. Of the options, it uses the seed, the steps and the disabled faults. */
     public static SimulationResult run(final SimulationOptions options) {
+        if (options.without().contains(KEEPER)) {
+            return PlainManagerSimulation.run(options);
+        }
         final History history = new History(options);
         try (Cluster cluster = new Cluster(history)) {
             final TableSimulation simulation =

@@ -70,7 +70,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
                 .toList();
     }
 
-    MemberFleet fleet() {
+    public MemberFleet fleet() {
         return fleet;
     }
 
@@ -100,13 +100,19 @@ public final class ExtentManagerTrial implements AutoCloseable {
      * all its expected segments.
      */
     public void start(final Subprocess program) {
+        launch(program);
+        await("all extents are reported", this::hasAllSegments);
+    }
+
+    /** Starts {@code program} as the extent manager, after killing any earlier one. */
+    public Process launch(final Subprocess program) {
         stopManager();
         try {
             manager = program.appendOutputTo(log).start();
+            return manager;
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
-        await("all extents are reported", this::hasAllSegments);
     }
 
     /** Reports the disk of a chunk with segments as gone, and waits until they are rebuilt. Returns the chunk's ID. */
@@ -271,7 +277,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
     }
 
     /** Returns the number of reported segments, indexed by chunk ID. */
-    private int[] segments() {
+    public int[] segments() {
         final int[] segments = new int[NODES + 1];
         for (final JsonNode row : post(Role.OPERATOR, "{'command':'space'}").get("rows")) {
             segments[row.get("chunk").asInt()] += row.get("segments").asInt();
@@ -303,7 +309,7 @@ public final class ExtentManagerTrial implements AutoCloseable {
         }
     }
 
-    private void stopManager() {
+    public void stopManager() {
         if (manager != null) {
             manager.destroyForcibly().onExit().join();
         }

@@ -34,12 +34,13 @@ import picocli.CommandLine.Parameters;
 /** {@code stowage em}: lists and removes extent managers. */
 @Command(
         name = "em",
-        description = "Extent managers: list, show, slots, accept-table, remove.",
+        description = "Extent managers: list, show, slots, accept-table, accept-loss, remove.",
         subcommands = {
             EmCommand.ListEms.class,
             EmCommand.Show.class,
             EmCommand.Slots.class,
             AcceptTable.class,
+            AcceptLoss.class,
             EmCommand.Remove.class
         })
 public final class EmCommand extends Group {

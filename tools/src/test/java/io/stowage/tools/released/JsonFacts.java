@@ -79,6 +79,7 @@ final class JsonFacts {
             "chunk move",
             "chunk remove",
             "chunk replace",
+            "em accept-loss",
             "em accept-table",
             "em remove",
             "node maintenance",
