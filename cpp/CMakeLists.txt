@@ -56,11 +56,8 @@ if(OpenSSL_FOUND)
     src/extent/spread/spread_census.cpp
     src/extent/spread/spread_monitor.cpp
     src/extent/spread/spread_publisher.cpp
-    src/tls/extent_manager_client.cpp
-    src/tls/framed_stream.cpp
-    src/tls/successor_search.cpp
-    src/tls/tls_session.cpp
-    src/tls/tls_stream.cpp)
+    src/tls/extent_manager_client.cpp)
+  include(cmake/Tls.cmake)
   add_library(Stowage::extent_manager ALIAS stowage_extent_manager)
   target_link_libraries(stowage_extent_manager PUBLIC stowage PRIVATE OpenSSL::SSL)
   set_target_properties(stowage_extent_manager PROPERTIES EXPORT_NAME extent_manager CXX_EXTENSIONS OFF
@@ -91,9 +88,7 @@ if(OpenSSL_FOUND)
   target_compile_options(stowage_extent_manager PRIVATE ${strict})
 endif()
 
-add_executable(daemon examples/daemon.cpp)
-target_link_libraries(daemon PRIVATE stowage)
-target_compile_options(daemon PRIVATE ${strict})
+include(cmake/Daemons.cmake)
 
 include(CTest)
 if(BUILD_TESTING)
@@ -131,6 +126,8 @@ if(BUILD_TESTING)
     add_stowage_test(extent_manager_test test/extent_index_test.cpp test/extent_manager_client_test.cpp test/fake_names.cpp
                      test/fake_tls_server.cpp)
     target_link_libraries(extent_manager_test PRIVATE stowage_extent_manager OpenSSL::SSL ${CMAKE_DL_LIBS})
+
+    include(cmake/TlsTests.cmake OPTIONAL)
 
     add_executable(puppet test/puppet.cpp)
     target_link_libraries(puppet PRIVATE stowage_extent_manager)
