@@ -1,3 +1,19 @@
-# The TLS transport, which needs OpenSSL.
-target_sources(stowage_extent_manager PRIVATE src/tls/framed_stream.cpp src/tls/successor_search.cpp src/tls/tls_session.cpp
-                                              src/tls/tls_stream.cpp)
+# The TLS transport. It is a library of its own, so that storage daemons that use datagrams need no OpenSSL.
+add_library(
+  stowage_tls STATIC
+  src/tls/client_directory.cpp
+  src/tls/connection_pool.cpp
+  src/tls/framed_stream.cpp
+  src/tls/successor_search.cpp
+  src/tls/tls_connector.cpp
+  src/tls/tls_link.cpp
+  src/tls/tls_session.cpp
+  src/tls/tls_stream.cpp)
+add_library(Stowage::tls ALIAS stowage_tls)
+target_link_libraries(stowage_tls PUBLIC stowage PRIVATE OpenSSL::SSL Threads::Threads)
+set_target_properties(stowage_tls PROPERTIES EXPORT_NAME tls CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON)
+install(TARGETS stowage_tls EXPORT StowageExtentManagerTargets)
+
+# The extent manager's archive contains the same objects, because released link lines do not name libstowage_tls.
+target_sources(stowage_extent_manager PRIVATE $<TARGET_OBJECTS:stowage_tls>)
+add_dependencies(stowage_extent_manager stowage_tls)

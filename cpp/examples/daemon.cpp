@@ -1,22 +1,29 @@
-// Registers a directory's file system as a chunk, and keeps it alive until it is told to end. It stores the chunk's id in
-// the directory, reports a disk that is gone, and probes the network.
+// Registers the file system of each directory as a chunk, and keeps the chunks alive until it is told to end. It stores each
+// chunk's id in its directory, reports a disk that is gone, and probes the network. Over TLS, the chunks share one connection.
 
 #include <stowage/chunk_client.hpp>
 #include <stowage/path_watch.hpp>
 #include <stowage/secrets_file.hpp>
+#include <stowage/tls.hpp>
 
 #include <poll.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
 #include <exception>
 #include <iostream>
+#include <list>
 #include <map>
+#include <set>
 #include <stdexcept>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace {
 
@@ -24,48 +31,100 @@ volatile std::sig_atomic_t isAskedToEnd = 0;
 
 const char *const kUsage =
     "usage: daemon --server HOST:PORT --dir DIRECTORY --ip ADDRESS [--port PORT] [--secrets FILE]\n"
-    "              [--node NAME] [--zone ZONE] [--rack RACK]\n"
-    "  --server   where the server takes datagrams, as in 10.0.0.1:5708; of a cluster all members, with commas\n"
-    "             between them\n"
-    "  --dir      on a file system of the chunk's own\n"
-    "  --ip       data address of this node, by which it is known\n";
+    "              [--node NAME] [--zone ZONE] [--rack RACK] [--extra-dir DIRECTORY]...\n"
+    "              [--tls-dir DIRECTORY | --tls-ca FILE]\n"
+    "  --server     the datagram listener, as in 10.0.0.1:5708, or with TLS the TLS listener; for a cluster all\n"
+    "               members, separated by commas. Default with --tls-dir: the servers in its stowage.conf\n"
+    "  --dir        on a file system of the chunk's own\n"
+    "  --extra-dir  the same for another chunk, which gets the next port; may be repeated\n"
+    "  --ip         data address of this node, by which it is known\n"
+    "  --tls-dir    connect over TLS, with this directory from 'stowage client issue'\n"
+    "  --tls-ca     connect over TLS with --secrets, and trust this CA\n";
 
-std::map<std::string, std::string> parse(int count, char **arguments) {
-    std::map<std::string, std::string> options{{"--port", "10201"}, {"--node", "node"},  {"--zone", "z1"},
-                                               {"--rack", "r1"},    {"--secrets", ""},   {"--server", ""},
-                                               {"--dir", ""},       {"--ip", ""}};
+struct Options {
+    std::map<std::string, std::string> values{{"--port", "10201"}, {"--node", "node"}, {"--zone", "z1"}, {"--rack", "r1"},
+                                              {"--secrets", ""},   {"--server", ""},   {"--dir", ""},    {"--ip", ""},
+                                              {"--tls-dir", ""},   {"--tls-ca", ""},   {"--extra-dir", ""}};
+    std::vector<std::string> directories;
+
+    const std::string &operator[](const std::string &name) const { return values.at(name); }
+};
+
+/// Two chunks in one directory would overwrite each other's identity.
+void requireDistinct(const std::vector<std::string> &directories) {
+    std::set<std::pair<dev_t, ino_t>> seen;
+    for (const std::string &directory : directories) {
+        struct stat status {};
+        if (stat(directory.c_str(), &status) == 0 && !seen.emplace(status.st_dev, status.st_ino).second) {
+            throw std::invalid_argument("the directory " + directory + " is given twice");
+        }
+    }
+}
+
+Options parse(int count, char **arguments) {
+    Options options;
     for (int i = 1; i < count; i += 2) {
-        const auto option = options.find(arguments[i]);
-        if (option == options.end() || i + 1 == count) {
+        const auto option = options.values.find(arguments[i]);
+        if (option == options.values.end() || i + 1 == count) {
             throw std::invalid_argument(std::string("what is '") + arguments[i] + "'?\n" + kUsage);
         }
         option->second = arguments[i + 1];
+        // An unset shell variable must not turn TLS off.
+        if (option->second.empty() && (option->first == "--extra-dir" || option->first.rfind("--tls-", 0) == 0)) {
+            throw std::invalid_argument(option->first + " needs a value");
+        }
+        if (option->first == "--extra-dir") {
+            options.directories.push_back(option->second);
+        }
     }
-    if (options["--server"].empty() || options["--dir"].empty() || options["--ip"].empty()) {
+    if ((options["--server"].empty() && options["--tls-dir"].empty()) || options["--dir"].empty() || options["--ip"].empty()) {
         throw std::invalid_argument(kUsage);
     }
+    if (!options["--tls-dir"].empty() && !(options["--tls-ca"].empty() && options["--secrets"].empty())) {
+        throw std::invalid_argument("--tls-dir holds all credentials; leave out --tls-ca and --secrets");
+    }
+    options.directories.insert(options.directories.begin(), options["--dir"]);
+    requireDistinct(options.directories);
     return options;
 }
 
-/// The size stays the same while others write, so that a keepalive seldom has anything new to tell.
-void measure(const std::string &directory, stowage::Measurement &measurement) {
-    static stowage::TierSpace space;
-    struct statvfs status {};
-    if (statvfs(directory.c_str(), &status) == 0) {
-        const auto keptForRoot = status.f_bfree - status.f_bavail;
-        space.totalBytes = std::uint64_t{status.f_frsize} * (status.f_blocks - keptForRoot);
-    } else {
-        measurement.warning = true;
+#ifdef DAEMON_WITH_TLS
+void useTls(const Options &options, stowage::ChunkClient::Context &context) {
+    if (options["--tls-dir"].empty()) {
+        context.connector = stowage::makeTlsConnector({options["--tls-ca"], "", "", options["--secrets"]});
+        return;
     }
-    measurement.capacity = space;
+    const stowage::ClientDirectory issued = stowage::ClientDirectory::read(options["--tls-dir"]);
+    context.connector = stowage::makeTlsConnector(issued.files);
+    if (context.server.empty()) {
+        context.server = issued.server;
+    }
+    if (context.server.empty()) {
+        throw std::invalid_argument("no line client.connect = \"tls:...\" was found in " + options["--tls-dir"] +
+                                    "/stowage.conf; add --server");
+    }
 }
+#else
+void useTls(const Options &, stowage::ChunkClient::Context &) {
+    throw std::invalid_argument("this daemon was built without TLS; install the OpenSSL headers and build it again with CMake");
+}
+#endif
 
-/// The identity file disappears with the disk, also if an empty mount point remains.
-bool isGone(const std::string &directory) {
-    static bool wasThere = false;
-    const bool isThere = access((directory + "/" + stowage::ChunkIdentity::kFile).c_str(), F_OK) == 0;
-    wasThere |= isThere;
-    return wasThere && !isThere && (errno == ENOENT || errno == ENOTDIR || errno == EIO);
+/// What all chunks of the node have in common, and the port of the first.
+stowage::ChunkClient::Context nodeContext(const Options &options) {
+    stowage::ChunkClient::Context context;
+    context.server = options["--server"];
+    if (!options["--tls-dir"].empty() || !options["--tls-ca"].empty()) {
+        useTls(options, context);
+    } else if (!options["--secrets"].empty()) {
+        context.secret = stowage::readChunkSecret(options["--secrets"]);
+    }
+    context.registration.nodeName = options["--node"];
+    context.registration.ip = options["--ip"];
+    context.registration.zone = options["--zone"];
+    context.registration.rack = options["--rack"];
+    context.registration.port = static_cast<std::uint16_t>(std::stoi(options["--port"]));
+    return context;
 }
 
 /// A daemon that cannot answer probes must not ask for peers.
@@ -78,64 +137,133 @@ std::optional<stowage::PathWatch> watchPaths(const stowage::Registration &regist
     }
 }
 
-int run(std::map<std::string, std::string> options) {
-    stowage::ChunkClient::Context context;
-    context.server = options["--server"];
-    if (!options["--secrets"].empty()) {
-        context.secret = stowage::readChunkSecret(options["--secrets"]);
-    }
-    context.registration.nodeName = options["--node"];
-    context.registration.ip = options["--ip"];
-    context.registration.zone = options["--zone"];
-    context.registration.rack = options["--rack"];
-    context.registration.port = static_cast<std::uint16_t>(std::stoi(options["--port"]));
-    context.directory = options["--dir"];
+/// One directory and its chunk.
+class Disk {
+public:
+    /// Each line of its output begins with the prefix.
+    Disk(stowage::ChunkClient::Context context, std::string prefix)
+        : directory_(context.directory),
+          prefix_(std::move(prefix)),
+          paths_(watchPaths(context.registration)),
+          client_(withCallbacks(std::move(context))) {}
+    Disk(const Disk &) = delete;
 
-    std::optional<stowage::ChunkClient> client;
-    std::optional<stowage::PathWatch> paths = watchPaths(context.registration);
-    if (paths) {
-        context.onPeers = [&](const std::vector<stowage::PeerAddress> &peers) { paths->onPeers(peers); };
-        context.onTopology = [&](std::int64_t, std::int64_t) { paths->findNow(); };
-    }
-    context.measure = [&](stowage::Measurement &measurement) {
-        if (isGone(context.directory)) {
-            std::cerr << "the disk is gone" << std::endl;
-            client->diskGone(context.directory + " has lost its identity file");
-        }
-        measure(context.directory, measurement);
-        if (paths) {
-            paths->report(measurement);
-        }
-    };
+    [[nodiscard]] bool isStopped() const { return client_.state() == stowage::ChunkState::Stopped; }
+    [[nodiscard]] bool canProbe() const { return paths_ && presence_ != Presence::Gone; }
 
-    std::string health;
-    context.onRegistered = [](std::uint32_t chunk, std::uint32_t node) {
-        std::cout << "registered as chunk " << chunk << " of node " << node << std::endl;
-    };
-    context.onAck = [&](const stowage::Ack &ack) {
-        if (health != stowage::Health::c_str(ack.health)) {
-            health = stowage::Health::c_str(ack.health);
-            std::cout << "the server calls it " << health << std::endl;
-        }
-    };
-    context.onRefused = [](const stowage::Refusal &refusal) { std::cerr << "refused: " << refusal.text << std::endl; };
-    context.onStopped = [](const stowage::Refusal &refusal) { std::cerr << "stopped: " << refusal.text << std::endl; };
-    context.onTrouble = [&](const std::string &text) {
-        health.clear();
-        std::cerr << text << std::endl;
-    };
-
-    client.emplace(context);
-    while (isAskedToEnd == 0 && client->state() != stowage::ChunkState::Stopped) {
-        if (paths && paths->isToFind()) {
-            client->findPeers();
-        }
-        if (client->poll() + (paths ? paths->poll() : 0) == 0) {
-            pollfd arrived[] = {{client->descriptor(), POLLIN, 0}, {paths ? paths->descriptor() : -1, POLLIN, 0}};
-            poll(arrived, 2, 100);
+    void findPeersIfDue() {
+        if (paths_->isToFind()) {
+            client_.findPeers();
         }
     }
-    return client->state() == stowage::ChunkState::Stopped ? EXIT_FAILURE : EXIT_SUCCESS;
+
+    int poll() { return client_.poll() + (paths_ ? paths_->poll() : 0); }
+
+    void addDescriptors(std::vector<pollfd> &descriptors) const {
+        descriptors.push_back({client_.descriptor(), client_.events(), 0});
+        descriptors.push_back({paths_ ? paths_->descriptor() : -1, POLLIN, 0});
+    }
+
+private:
+    enum class Presence { NoIdentityYet, Present, Gone };
+
+    stowage::ChunkClient::Context withCallbacks(stowage::ChunkClient::Context context) {
+        if (paths_) {
+            context.onPeers = [this](const std::vector<stowage::PeerAddress> &peers) { paths_->onPeers(peers); };
+            context.onTopology = [this](std::int64_t, std::int64_t) { paths_->findNow(); };
+        }
+        context.measure = [this](stowage::Measurement &measurement) {
+            checkPresence();
+            measure(measurement);
+            if (paths_) {
+                paths_->report(measurement);
+            }
+        };
+        context.onRegistered = [this](std::uint32_t chunk, std::uint32_t node) {
+            std::cout << prefix_ << "registered as chunk " << chunk << " of node " << node << std::endl;
+        };
+        context.onAck = [this](const stowage::Ack &ack) {
+            if (health_ != stowage::Health::c_str(ack.health)) {
+                health_ = stowage::Health::c_str(ack.health);
+                std::cout << prefix_ << "the server calls it " << health_ << std::endl;
+            }
+        };
+        context.onRefused = [this](const stowage::Refusal &refusal) { warn("refused: " + refusal.text); };
+        context.onStopped = [this](const stowage::Refusal &refusal) { warn("stopped: " + refusal.text); };
+        context.onTrouble = [this](const std::string &text) {
+            health_.clear();
+            warn(text);
+        };
+        return context;
+    }
+
+    /// The size stays the same while others write, so that a keepalive seldom has anything new to tell.
+    void measure(stowage::Measurement &measurement) {
+        struct statvfs status {};
+        if (statvfs(directory_.c_str(), &status) == 0) {
+            const auto keptForRoot = status.f_bfree - status.f_bavail;
+            space_.totalBytes = std::uint64_t{status.f_frsize} * (status.f_blocks - keptForRoot);
+        } else {
+            measurement.warning = true;
+        }
+        measurement.capacity = space_;
+    }
+
+    /// The identity file disappears with the disk, also if an empty mount point remains.
+    void checkPresence() {
+        if (access((directory_ + "/" + stowage::ChunkIdentity::kFile).c_str(), F_OK) == 0) {
+            presence_ = Presence::Present;
+        } else if (presence_ == Presence::Present && (errno == ENOENT || errno == ENOTDIR || errno == EIO)) {
+            presence_ = Presence::Gone;
+            warn("the disk is gone");
+            client_.diskGone(directory_ + " has lost its identity file");
+            if (paths_) {
+                paths_->onPeers({});
+            }
+        }
+    }
+
+    void warn(const std::string &text) const { std::cerr << prefix_ + text + "\n"; }
+
+    const std::string directory_;
+    const std::string prefix_;
+    std::string health_;
+    stowage::TierSpace space_;
+    Presence presence_ = Presence::NoIdentityYet;
+    std::optional<stowage::PathWatch> paths_;
+    stowage::ChunkClient client_;
+};
+
+int run(const Options &options) {
+    // The copies of this context have the same connector, so the chunks share a TLS connection.
+    stowage::ChunkClient::Context context = nodeContext(options);
+    std::list<Disk> disks;
+    for (const std::string &directory : options.directories) {
+        context.directory = directory;
+        disks.emplace_back(context, options.directories.size() > 1 ? directory + ": " : "");
+        context.registration.port++;
+    }
+
+    std::vector<pollfd> descriptors;
+    while (isAskedToEnd == 0 && !disks.empty()) {
+        // Every chunk answers probes, and one probes the other nodes.
+        const auto prober = std::find_if(disks.begin(), disks.end(), [](const Disk &disk) { return disk.canProbe(); });
+        if (prober != disks.end()) {
+            prober->findPeersIfDue();
+        }
+        int work = 0;
+        descriptors.clear();
+        for (Disk &disk : disks) {
+            work += disk.poll();
+            disk.addDescriptors(descriptors);
+        }
+        // A chunk that was removed must not take the others down.
+        disks.remove_if([](const Disk &disk) { return disk.isStopped(); });
+        if (work == 0) {
+            poll(descriptors.data(), descriptors.size(), 100);
+        }
+    }
+    return disks.empty() ? EXIT_FAILURE : EXIT_SUCCESS;
 }
 
 }  // namespace

@@ -3,6 +3,8 @@
 
 #include <stowage_codecs/RegisterChunk.h>
 
+#include <poll.h>
+
 #include <algorithm>
 #include <stdexcept>
 #include <utility>
@@ -57,6 +59,7 @@ std::string ChunkClient::clusterId() const { return driver_->clusterId(); }
 ChunkState ChunkClient::state() const { return driver_->protocol().state(); }
 std::uint32_t ChunkClient::chunk() const { return driver_->protocol().chunk(); }
 int ChunkClient::descriptor() const { return driver_->descriptor(); }
+short ChunkClient::events() const { return driver_->waitsToWrite() ? POLLIN | POLLOUT : POLLIN; }
 void ChunkClient::close() { driver_->close(); }
 
 }  // namespace stowage

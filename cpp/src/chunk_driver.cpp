@@ -1,31 +1,43 @@
 #include "chunk_driver.hpp"
 
+#include "session.hpp"
 #include "tell.hpp"
 #include "uuid.hpp"
 
 #include <stdexcept>
 
 namespace stowage {
+namespace {
+
+std::unique_ptr<ChunkSession> newChunkSession(const ChunkClient::Context &context, Identity &identity,
+                                              ChunkSession::Listener &listener) {
+    if (context.connector) {
+        return context.connector->newSession(context, identity, listener);
+    }
+    return std::make_unique<Session>(context, identity, listener);
+}
+
+}  // namespace
 
 ChunkDriver::ChunkDriver(ChunkClient::Context context)
     : context_(std::move(context)),
       stored_(context_.identity.value_or(ChunkIdentity{})),
-      session_(context_, identity_, *this),
-      protocol_(context_, identity_, *this) {}
+      session_(newChunkSession(context_, identity_, *this)),
+      protocol_(context_, identity_, *session_) {}
 
 int ChunkDriver::poll(std::int64_t nowNs) {
     nowNs_ = nowNs;
-    int work = session_.poll(nowNs);
+    int work = session_->poll(nowNs);
     if (protocol_.state() == ChunkState::Reopen) {
         protocol_.onDisconnected();
-        session_.reopen();
+        session_->reopen();
         work++;
     }
     return work + protocol_.poll(nowNs);
 }
 
 void ChunkDriver::close() {
-    session_.close();
+    session_->close();
     protocol_.stop();
 }
 
@@ -67,7 +79,7 @@ void ChunkDriver::onRefusedForGood(const Refusal &refusal) {
 void ChunkDriver::onFrame(const Frame &frame) {
     protocol_.onFrame(frame, nowNs_);
     if (protocol_.state() == ChunkState::Stopped) {
-        session_.close();
+        session_->close();
     }
 }
 

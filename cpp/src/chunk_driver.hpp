@@ -2,12 +2,12 @@
 #define STOWAGE_CHUNK_DRIVER_HPP
 
 #include "chunk_protocol.hpp"
-#include "session.hpp"
+#include "chunk_session.hpp"
 
 namespace stowage {
 
-/// Runs a ChunkProtocol in a datagram session, and stores the chunk's identity on its disk.
-class ChunkDriver final : private Session::Listener, private ChunkProtocol::Transport {
+/// Runs a ChunkProtocol in a session, and stores the chunk's identity on its disk.
+class ChunkDriver final : private ChunkSession::Listener {
 public:
     /// The context's identity is the one that was found on the disk.
     explicit ChunkDriver(ChunkClient::Context context);
@@ -18,7 +18,8 @@ public:
     int poll(std::int64_t nowNs);
     void close();
     [[nodiscard]] ChunkProtocol &protocol() { return protocol_; }
-    [[nodiscard]] int descriptor() const { return session_.descriptor(); }
+    [[nodiscard]] int descriptor() const { return session_->descriptor(); }
+    [[nodiscard]] bool waitsToWrite() const { return session_->waitsToWrite(); }
     [[nodiscard]] std::string clusterId() const;
 
 private:
@@ -27,15 +28,13 @@ private:
     void onConnectFailed(const std::string &text) override;
     void onRefusedForGood(const Refusal &refusal) override;
     void onFrame(const Frame &frame) override;
-    char *frame() override { return session_.frame(); }
-    bool send(std::size_t length) override { return session_.send(length); }
 
     void storeIdentity();
 
     const ChunkClient::Context context_;
     ChunkIdentity stored_;
     Identity identity_;
-    Session session_;
+    const std::unique_ptr<ChunkSession> session_;
     ChunkProtocol protocol_;
     std::int64_t nowNs_ = 0;
 };

@@ -281,7 +281,12 @@ void ChunkProtocol::onReply(Reply reply) {
         dueNs_ = nowNs_;
         return;
     }
-    const std::string text = std::string(ResultCode::c_str(result)) + " " + Reason::c_str(reason);
+    std::string text = std::string(ResultCode::c_str(result)) + " " + Reason::c_str(reason);
+    if (reason == Reason::OUT_OF_SCOPE) {
+        const std::string &ip = context_.registration.ip;
+        text += ": the certificate is not for node " + ip + ", or this disk belongs to another node; run 'stowage client issue " +
+                "NAME --role agent --node " + ip + "', and add the old address to --node if the disk has moved";
+    }
     const Refusal refusal{result, reason, reply.expected(), reply.found(), text};
     if (isFinal(result, reason)) {
         stop();

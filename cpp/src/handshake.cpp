@@ -75,6 +75,11 @@ Handshake::Heard Handshake::onVerdict(const Frame &frame) {
     }
     if (event.result() != ResultCode::OK) {
         refusal_ = {event.result(), event.reason(), 0, 0, "the server refused the session: " + textOf(event)};
+        // A refusal in a datagram has no text of its own.
+        if (carrier_ == Carrier::Datagrams && event.reason() == Reason::CREDENTIALS_REVOKED) {
+            refusal_.text += "; the shared secret is revoked, and datagrams cannot carry a certificate: connect over TLS "
+                             "(Stowage::tls) with a directory from 'stowage client issue'";
+        }
         return Heard::Refused;
     }
     if (event.protocolVersion() >> 16 != kProtocolVersion >> 16) {

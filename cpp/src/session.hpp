@@ -1,5 +1,6 @@
 #pragma once
 
+#include "chunk_session.hpp"
 #include "datagram_socket.hpp"
 #include "handshake.hpp"
 
@@ -19,39 +20,27 @@ namespace stowage {
 /// without an answer is sent again after a second, and once more: a lost datagram does not end the session, and a server that
 /// stands still is noticed in five seconds. From the first retransmission on, the other members are asked for a session too, and
 /// the chunk reconnects as soon as one of them leads.
-class Session {
+class Session final : public ChunkSession {
 public:
-    /// Told of the life of sessions; calls come from poll().
-    class Listener {
-    public:
-        virtual void onOpen() = 0;
-        virtual void onLost(const std::string &text) = 0;
-        virtual void onConnectFailed(const std::string &text) = 0;
-        virtual void onRefusedForGood(const Refusal &refusal) = 0;
-        virtual void onFrame(const Frame &frame) = 0;
-
-    protected:
-        ~Listener() = default;
-    };
-
     static constexpr std::size_t kMaxFrameLength = DatagramSeal::kMaxLength - DatagramSeal::kFrameOffset;
 
     /// Throws std::invalid_argument where the context names no server.
     Session(const ChunkClient::Context &context, Identity &identity, Listener &listener);
 
-    int poll(std::int64_t nowNs);
+    int poll(std::int64_t nowNs) override;
 
     /// Where the next frame is to be encoded; it may have kMaxFrameLength.
-    char *frame() { return out_ + DatagramSeal::kFrameOffset; }
+    char *frame() override { return out_ + DatagramSeal::kFrameOffset; }
 
     /// Sends what was encoded there; false where that has to be tried again later.
-    bool send(std::size_t length);
+    bool send(std::size_t length) override;
 
     /// The chunk has got its id: goes on in this session where the server allows it, else ends it and opens the next at once.
-    void reopen();
+    void reopen() override;
 
-    void close();
-    [[nodiscard]] int descriptor() const { return socket_.descriptor(); }
+    void close() override;
+    [[nodiscard]] int descriptor() const override { return socket_.descriptor(); }
+    [[nodiscard]] bool waitsToWrite() const override { return false; }
 
 private:
     enum class State { BackingOff, Connecting, Open, Closed };

@@ -8,13 +8,21 @@
 #include <stowage_codecs/ConnectEm.h>
 #include <stowage_codecs/ConnectEmReply.h>
 #include <stowage_codecs/ConnectRequest.h>
+#include <stowage_codecs/KeepAlive.h>
+#include <stowage_codecs/KeepAliveReply.h>
+#include <stowage_codecs/RegisterChunk.h>
+#include <stowage_codecs/RegisterChunkReply.h>
+#include <stowage_codecs/RegisterNode.h>
+#include <stowage_codecs/RegisterNodeReply.h>
 #include <stowage_codecs/ReportSpaceEnd.h>
 #include <stowage_codecs/ReportSpaceReply.h>
 #include <stowage_codecs/ReservationsQuery.h>
 #include <stowage_codecs/ReservationsReply.h>
 #include <stowage_codecs/ReserveForAllocationReply.h>
+#include <stowage_codecs/SessionClose.h>
 #include <stowage_codecs/SessionEvent.h>
 #include <stowage_codecs/SessionKeepAlive.h>
+#include <stowage_codecs/StreamHeader.h>
 
 #include <arpa/inet.h>
 #include <netinet/tcp.h>
@@ -98,7 +106,8 @@ FakeTlsServer::FakeTlsServer(const Certificate &own, const Certificate *ofClient
     }
     SSL_CTX_set_alpn_select_cb(
         context_,
-        [](SSL *, const unsigned char **chosen, unsigned char *length, const unsigned char *offered, unsigned, void *self) {
+        [](SSL *, const unsigned char **chosen, unsigned char *length, const unsigned char *offered, unsigned count, void *self) {
+            static_cast<FakeTlsServer *>(self)->offeredProtocols.assign(offered, offered + count);
             *chosen = offered + 1;
             *length = offered[0];
             return static_cast<FakeTlsServer *>(self)->speaksStowage ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
@@ -130,6 +139,7 @@ void FakeTlsServer::cut() {
         close(socket_);
     }
     socket_ = -1;
+    sessions.clear();
     in_.clear();
     out_.clear();
 }
@@ -171,7 +181,10 @@ void FakeTlsServer::poll() {
 
 void FakeTlsServer::sendBytes(const std::string &bytes) { out_ += bytes; }
 
-std::string FakeTlsServer::framed(const std::string &frame) {
+std::string FakeTlsServer::framed(const std::string &frame, std::uint32_t stream) {
+    if (stream != 0) {
+        return framed(encoded<codecs::StreamHeader>([&](auto &header) { header.stream(stream); }) + frame);
+    }
     const std::uint32_t whole = htonl(static_cast<std::uint32_t>(frame.size() + 6));
     return std::string(reinterpret_cast<const char *>(&whole), sizeof whole) + "\xEB\x50" + frame;
 }
@@ -185,48 +198,84 @@ std::string FakeTlsServer::grant(std::int64_t request, int items) {
     });
 }
 
+void FakeTlsServer::endSession(std::uint32_t stream, const std::string &detail) {
+    const std::string frame = encoded<codecs::SessionEvent>([&](auto &event) {
+        event.sessionId(kSession).result(codecs::ResultCode::CONFLICT).closed(codecs::BooleanType::TRUE).putDetail(detail);
+    });
+    sessions.erase(stream);
+    sendBytes(framed(frame, stream));
+}
+
 void FakeTlsServer::onFrame(std::string frame) {
+    std::uint32_t stream = 0;
+    if (const stowage::Frame first(frame.data(), frame.size()); first.templateId() == codecs::StreamHeader::sbeTemplateId()) {
+        stream = first.as<codecs::StreamHeader>().stream();
+        frame.erase(0, codecs::StreamHeader::sbeBlockAndHeaderLength());
+    }
+    const auto respond = [&](const std::string &reply) { sendBytes(framed(reply, stream)); };
     frames.push_back(frame);
     const stowage::Frame arrived(frame.data(), frame.size());
     const codecs::CommandHeader header(frame.data(), codecs::MessageHeader::encodedLength(), frame.size(), 0);
-    const auto verdict = [&](codecs::ResultCode::Value result, const std::string &detail) {
-        sendBytes(framed(encoded<codecs::SessionEvent>([&](auto &event) {
+    const auto verdict = [&](codecs::ResultCode::Value result, const std::string &detail,
+                             codecs::Reason::Value reason = codecs::Reason::NONE) {
+        if (result == codecs::ResultCode::OK) {
+            sessions[stream] = header.sender();
+        }
+        respond(encoded<codecs::SessionEvent>([&](auto &event) {
             event.correlationId(header.correlationId()).sessionId(kSession).protocolVersion(1 << 8).result(result);
-            event.maxCommandLength(maxCommandLength).putDetail(detail);
-        })));
+            event.reason(reason).maxCommandLength(maxCommandLength).putDetail(detail);
+        }));
     };
     const auto answer = [&](auto &reply) { reply.header().correlationId(header.correlationId()); };
     switch (arrived.templateId()) {
         case codecs::ConnectRequest::sbeTemplateId():
             if (knowsNoLeader || !leader.empty()) {
                 verdict(codecs::ResultCode::NOT_LEADER, leader);
+            } else if (isCertificateRevoked) {
+                verdict(codecs::ResultCode::NOT_AUTHORISED, "the certificate is revoked", codecs::Reason::CREDENTIALS_REVOKED);
             } else if (SSL_CTX_get_verify_mode(context_) != SSL_VERIFY_NONE) {
                 verdict(codecs::ResultCode::OK, "");
             } else {
-                sendBytes(framed(encoded<codecs::Challenge>(
-                    [&](auto &challenge) { challenge.correlationId(header.correlationId()).sessionId(kSession); })));
+                respond(encoded<codecs::Challenge>(
+                    [&](auto &challenge) { challenge.correlationId(header.correlationId()).sessionId(kSession); }));
             }
             break;
         case codecs::ChallengeResponse::sbeTemplateId(): {
             const auto proof =
-                stowage::sessionProof(secret.data(), secret.size(), {}, kSession, codecs::Role::EXTENT_MANAGER, header.sender());
+                stowage::sessionProof(secret.data(), secret.size(), {}, kSession, header.role(), header.sender());
             const bool isRight =
                 secret.empty() || std::memcmp(arrived.as<codecs::ChallengeResponse>().proof(), proof.data(), proof.size()) == 0;
-            verdict(isRight ? codecs::ResultCode::OK : codecs::ResultCode::NOT_AUTHORISED, isRight ? "" : "wrong secret");
+            verdict(isRight ? codecs::ResultCode::OK : codecs::ResultCode::NOT_AUTHORISED, isRight ? "" : "wrong secret",
+                    isRight ? codecs::Reason::NONE : codecs::Reason::CREDENTIALS_WRONG);
             break;
         }
-        case codecs::SessionKeepAlive::sbeTemplateId(): sendBytes(framed(frame)); break;
-        case codecs::ConnectEm::sbeTemplateId(): sendBytes(framed(encoded<codecs::ConnectEmReply>(answer))); break;
+        case codecs::SessionKeepAlive::sbeTemplateId(): respond(frame); break;
+        case codecs::SessionClose::sbeTemplateId(): sessions.erase(stream); break;
+        case codecs::RegisterNode::sbeTemplateId(): respond(encoded<codecs::RegisterNodeReply>(answer)); break;
+        case codecs::RegisterChunk::sbeTemplateId():
+            respond(encoded<codecs::RegisterChunkReply>([&](auto &reply) {
+                answer(reply.chunk(arrived.as<codecs::RegisterChunk>().port()));
+                if (chunksOutOfScope.count(reply.chunk()) > 0) {
+                    reply.header().result(codecs::ResultCode::NOT_AUTHORISED).reason(codecs::Reason::OUT_OF_SCOPE);
+                }
+            }));
+            break;
+        case codecs::KeepAlive::sbeTemplateId():
+            if (sessions.count(stream) > 0) {
+                respond(encoded<codecs::KeepAliveReply>([&](auto &reply) { answer(reply.fence(sessions[stream])); }));
+            }
+            break;
+        case codecs::ConnectEm::sbeTemplateId(): respond(encoded<codecs::ConnectEmReply>(answer)); break;
         case codecs::ReportSpaceEnd::sbeTemplateId():
             if (answersReports) {
-                sendBytes(framed(encoded<codecs::ReportSpaceReply>(answer)));
+                respond(encoded<codecs::ReportSpaceReply>(answer));
             }
             break;
         case codecs::ReservationsQuery::sbeTemplateId():
-            sendBytes(framed(encoded<codecs::ReservationsReply>([&](auto &reply) {
+            respond(encoded<codecs::ReservationsReply>([&](auto &reply) {
                 answer(reply);
                 reply.rowsCount(0);
-            })));
+            }));
             break;
         default: break;
     }

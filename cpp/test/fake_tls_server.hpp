@@ -3,6 +3,8 @@
 #include <openssl/ssl.h>
 
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,7 +24,8 @@ private:
 };
 
 /// The TLS port of a server, on loopback and in the test's thread, with one connection at a time. It opens sessions and returns
-/// keepalives, takes any extent manager and its reports, and leaves all other frames unanswered.
+/// keepalives, takes any extent manager and its reports, and leaves all other frames of extent managers unanswered.
+/// A chunk gets its port as its ID, and its keepalives are acknowledged with the sender of its session as the fence.
 class FakeTlsServer {
 public:
     /// With an authority for clients, it asks for their certificate and no proof.
@@ -36,7 +39,10 @@ public:
 
     /// A reply to a reservation, with so many items of one segment each.
     static std::string grant(std::int64_t request, int items);
-    static std::string framed(const std::string &frame);
+    static std::string framed(const std::string &frame, std::uint32_t stream = 0);
+
+    /// Closes the session on one stream, and leaves the connection open.
+    void endSession(std::uint32_t stream, const std::string &detail);
 
     /// Without a word of TLS, as when a process is killed.
     void cut();
@@ -49,8 +55,12 @@ public:
     std::string leader;  ///< Not empty: it follows that one.
     std::vector<std::uint8_t> secret;
     std::uint32_t maxCommandLength = 512 << 10;
+    bool isCertificateRevoked = false;
+    std::set<std::uint32_t> chunksOutOfScope;
 
     int connections = 0;
+    std::string offeredProtocols;                     ///< The last client's ALPN list.
+    std::map<std::uint32_t, std::uint32_t> sessions;  ///< The sender of each stream that has an open session.
     std::vector<std::string> frames;  ///< All that have arrived.
 
 private:

@@ -23,6 +23,8 @@ using codecs::Isolation;
 using codecs::Reason;
 using codecs::ResultCode;
 
+class ChunkConnector;
+
 /// What a chunk and its node are registered with. Names have at most 64 bytes.
 struct Registration {
     std::string nodeName;                ///< For people.
@@ -150,7 +152,7 @@ public:
     /// client.
     struct Context {
         /// Where it takes datagrams: "host:5708" or "[fd00::1]:5708"; of a cluster all members, with commas between them:
-        /// "host0:5715,host1:5715,host2:5715".
+        /// "host0:5715,host1:5715,host2:5715". With a `connector`, the TLS listeners instead.
         std::string server;
         std::vector<std::uint8_t> secret;  ///< Of chunks, see readChunkSecret(); empty: the server has none.
         Registration registration;
@@ -187,6 +189,10 @@ public:
         std::optional<ChunkIdentity> identity;
         /// The answer to findPeers().
         std::function<void(const std::vector<PeerAddress> &)> onPeers;
+
+        /// Connects over TLS; see makeTlsConnector() in tls.hpp. Give all chunks of a node the same one, so that they share a
+        /// connection. Its certificate or secrets file replaces `secret`. Not set: the client uses datagrams.
+        std::shared_ptr<ChunkConnector> connector = nullptr;
     };
 
     /// Throws std::invalid_argument where the context cannot be right, std::runtime_error where the directory or its identity
@@ -231,6 +237,10 @@ public:
 
     /// Of the socket, to wait until something arrives; -1: none is open. Another one after each reconnect.
     [[nodiscard]] int descriptor() const;
+
+    /// The events to wait for on the descriptor: POLLIN, and over TLS also POLLOUT while output is pending. Chunks that share a
+    /// connection have the same descriptor: poll them all, and wait only if all returned 0.
+    [[nodiscard]] short events() const;
 
     /// Ends the session. The destructor does the same.
     void close();

@@ -1,4 +1,7 @@
+#include "../tell.hpp"
 #include "tls_session.hpp"
+
+#include <stowage/extent_manager_client.hpp>
 
 #include <poll.h>
 
@@ -8,9 +11,18 @@ ExtentManagerClient::ExtentManagerClient(Context context) : ExtentProtocol(conte
     TlsSession::Listener listener;
     listener.onOpen = [this] { onConnected(*session_); };
     listener.onFrame = [this](const Frame &frame, Time now) { onFrame(frame, now); };
-    listener.onLost = [this] { onDisconnected(); };
+    // One copy for both callbacks, because the application's function may have state.
+    const auto onTrouble = std::make_shared<decltype(context.onTrouble)>(std::move(context.onTrouble));
+    listener.onLost = [this, onTrouble](const std::string &text) {
+        onDisconnected();
+        tell(*onTrouble, "session lost: " + text);
+    };
+    listener.onConnectFailed = [onTrouble](const std::string &text) { tell(*onTrouble, text); };
     listener.onRefusedForGood = [this](const Refusal &refusal) { stop(refusal); };
-    session_ = std::make_unique<TlsSession>(std::move(context), identity(), std::move(listener));
+    TlsSession::Settings settings{context.server, {}, context.connectTimeout, context.reconnectDelay, context.maxReconnectDelay};
+    auto pool = std::make_shared<ConnectionPool>(
+        TlsFiles{context.caFile, context.certificateFile, context.keyFile, context.secretsFile}, codecs::Role::EXTENT_MANAGER);
+    session_ = std::make_unique<TlsSession>(std::move(settings), std::move(pool), identity(), std::move(listener));
 }
 
 ExtentManagerClient::~ExtentManagerClient() = default;

@@ -1,5 +1,7 @@
 #include "framed_stream.hpp"
 
+#include <stowage_codecs/StreamHeader.h>
+
 #include <arpa/inet.h>
 
 namespace stowage {
@@ -16,17 +18,31 @@ constexpr std::size_t kRecordLength = 16 << 10;
 /// more than any block has.
 constexpr std::size_t kPadding = 512;
 
+void takeStreamHeader(ReceivedFrame &frame) {
+    const auto header = frame.view().as<codecs::StreamHeader>();
+    const std::size_t length = header.sbePosition();
+    if (length < codecs::StreamHeader::sbeBlockAndHeaderLength()) {
+        throw BadFrame("a stream header that is cut short");
+    }
+    frame.stream = header.stream();
+    frame.length -= length;
+    frame.bytes.erase(frame.bytes.begin(), frame.bytes.begin() + static_cast<std::ptrdiff_t>(length));
+}
+
 }  // namespace
 
-bool FramedStream::offer(const char *frame, std::size_t length) {
+bool FramedStream::offer(std::uint32_t stream, const char *frame, std::size_t length) {
     if (out_.size() >= kMaxUnsent || writeFailure_) {
         return false;
     }
-    char header[kHeaderLength] = {0, 0, 0, 0, kSbeLittleEndian[0], kSbeLittleEndian[1]};
-    const std::uint32_t whole = htonl(static_cast<std::uint32_t>(kHeaderLength + length));
+    char header[kHeaderLength + codecs::StreamHeader::sbeBlockAndHeaderLength()] = {0, 0, 0, 0, kSbeLittleEndian[0], kSbeLittleEndian[1]};
+    codecs::StreamHeader().wrapAndApplyHeader(header, kHeaderLength, sizeof header).stream(stream);
+    // A frame without a stream header belongs to stream 0.
+    const std::size_t prefixLength = stream == 0 ? kHeaderLength : sizeof header;
+    const std::uint32_t whole = htonl(static_cast<std::uint32_t>(prefixLength + length));
     std::memcpy(header, &whole, sizeof whole);
     const bool isBehindOthers = !out_.empty();
-    out_.insert(out_.end(), header, header + kHeaderLength);
+    out_.insert(out_.end(), header, header + prefixLength);
     out_.insert(out_.end(), frame, frame + length);
     if (!isBehindOthers) {
         flush();
@@ -47,9 +63,9 @@ void FramedStream::flush() {
 }
 
 /// What has arrived is read even after a write has failed: a server says why before it closes.
-std::optional<Frame> FramedStream::receive() {
+std::optional<ReceivedFrame> FramedStream::receive() {
     while (true) {
-        if (const auto frame = takeFrame()) {
+        if (auto frame = takeFrame()) {
             return frame;
         }
         in_.erase(in_.begin(), in_.begin() + static_cast<std::ptrdiff_t>(taken_));
@@ -66,7 +82,7 @@ std::optional<Frame> FramedStream::receive() {
     }
 }
 
-std::optional<Frame> FramedStream::takeFrame() {
+std::optional<ReceivedFrame> FramedStream::takeFrame() {
     if (in_.size() - taken_ < kHeaderLength) {
         return std::nullopt;
     }
@@ -84,11 +100,13 @@ std::optional<Frame> FramedStream::takeFrame() {
     if (in_.size() - taken_ < whole) {
         return std::nullopt;
     }
-    frame_.assign(header + kHeaderLength, header + whole);
-    frame_.resize(length + kPadding);
+    ReceivedFrame frame{0, length, std::vector<char>(length + kPadding)};
+    std::memcpy(frame.bytes.data(), header + kHeaderLength, length);
     taken_ += whole;
-    const Frame frame(frame_.data(), length);
-    if (frame.templateId() == 0) {
+    if (frame.view().templateId() == codecs::StreamHeader::sbeTemplateId()) {
+        takeStreamHeader(frame);
+    }
+    if (frame.view().templateId() == 0) {
         throw BadFrame("a frame that is cut short, or of another schema");
     }
     return frame;

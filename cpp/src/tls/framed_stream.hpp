@@ -8,6 +8,19 @@
 
 namespace stowage {
 
+/// A frame that owns its bytes, so that it stays valid if a callback closes the connection.
+struct ReceivedFrame {
+    std::uint32_t stream = 0;
+    std::size_t length = 0;
+    std::vector<char> bytes;  ///< The frame, followed by padding.
+
+    [[nodiscard]] Frame view() { return {bytes.data(), length}; }
+};
+
+inline std::string describe(const BadFrame &failure) {
+    return std::string("the server has sent what cannot be right: ") + failure.what();
+}
+
 /// Frames in a TLS stream, each behind a FIX Simple Open Framing Header. Both buffers are bounded.
 class FramedStream {
 public:
@@ -23,22 +36,21 @@ public:
     TlsStream &stream() { return stream_; }
 
     /// False: no room. Never throws for the connection: receive() tells when that is broken.
-    bool offer(const char *frame, std::size_t length);
+    bool offer(std::uint32_t stream, const char *frame, std::size_t length);
 
     /// Writes what waits, as far as there is room.
     void flush();
 
-    /// The next frame that has arrived whole; valid until the next call. Throws BrokenStream and BadFrame.
-    std::optional<Frame> receive();
+    /// The next frame that has arrived whole. Throws BrokenStream and BadFrame.
+    std::optional<ReceivedFrame> receive();
 
 private:
-    std::optional<Frame> takeFrame();
+    std::optional<ReceivedFrame> takeFrame();
 
     TlsStream stream_;
     std::vector<char> out_;
     std::vector<char> in_;
     std::size_t taken_ = 0;  ///< Of in_.
-    std::vector<char> frame_;
     std::optional<BrokenStream> writeFailure_;
 };
 

@@ -18,40 +18,35 @@ TlsSuccessorSearch::TlsSuccessorSearch(const std::vector<Endpoint> &members, std
     for (std::size_t member = 0; member < members.size(); member++) {
         if (const auto answer = member == leader ? nullptr : lookUp(members[member])) {
             for (const SocketAddress &address : answer->addresses) {
-                candidates_.push_back({member, members[member].host, address, nullptr});
+                candidates_.push_back({member, members[member], address, nullptr});
             }
         }
     }
 }
 
-std::optional<TlsSuccessorSearch::Successor> TlsSuccessorSearch::poll(const TlsCredentials &credentials, Time now) {
+std::optional<TlsSuccessorSearch::Successor> TlsSuccessorSearch::poll(ConnectionPool &pool, Time now) {
     for (Candidate &candidate : candidates_) {
-        // The current session may still recover. If it times out, reconnecting reports the cause.
-        const auto retryLater = [&] {
+        try {
+            if (auto reply = ask(candidate, pool, now)) {
+                return Successor{candidate.member, std::move(candidate.link), std::move(*reply)};
+            }
+        } catch (const BrokenStream &) {
+            // The current session may still recover. If it times out, reconnecting reports the cause.
             candidate.link.reset();
             candidate.awaitsReply = false;
             candidate.notBefore = now + kFailurePause;
-        };
-        try {
-            if (const auto reply = ask(candidate, credentials, now)) {
-                return Successor{candidate.member, std::move(candidate.link), *reply};
-            }
-        } catch (const BrokenStream &) {
-            retryLater();
-        } catch (const BadFrame &) {
-            retryLater();
         }
     }
     return std::nullopt;
 }
 
 /// Returns the member's reply, unless it is a refusal.
-std::optional<Frame> TlsSuccessorSearch::ask(Candidate &candidate, const TlsCredentials &credentials, Time now) const {
+std::optional<ReceivedFrame> TlsSuccessorSearch::ask(Candidate &candidate, ConnectionPool &pool, Time now) const {
     if (candidate.awaitsReply) {
         candidate.link->flush();
-        std::optional<Frame> reply = candidate.link->receive();
-        if (!reply || reply->templateId() != codecs::SessionEvent::sbeTemplateId() ||
-            reply->as<codecs::SessionEvent>().result() == ResultCode::OK) {
+        std::optional<ReceivedFrame> reply = candidate.link->receive();
+        if (!reply || reply->view().templateId() != codecs::SessionEvent::sbeTemplateId() ||
+            reply->view().as<codecs::SessionEvent>().result() == ResultCode::OK) {
             return reply;
         }
         candidate.awaitsReply = false;
@@ -60,9 +55,9 @@ std::optional<Frame> TlsSuccessorSearch::ask(Candidate &candidate, const TlsCred
         return std::nullopt;
     }
     if (!candidate.link) {
-        candidate.link = std::make_unique<FramedStream>(credentials, candidate.host, candidate.address);
+        candidate.link = pool.open(candidate.endpoint, candidate.address);
     }
-    if (candidate.link->stream().connect()) {
+    if (candidate.link->connect()) {
         candidate.awaitsReply = candidate.link->offer(connectRequest_.data(), connectRequest_.size());
         candidate.link->flush();
         candidate.notBefore = now + kFollowerPause;

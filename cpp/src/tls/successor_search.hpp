@@ -1,7 +1,7 @@
 #ifndef STOWAGE_TLS_SUCCESSOR_SEARCH_HPP
 #define STOWAGE_TLS_SUCCESSOR_SEARCH_HPP
 
-#include "framed_stream.hpp"
+#include "connection_pool.hpp"
 
 #include <chrono>
 
@@ -15,26 +15,26 @@ public:
     /// A member that has accepted the request, which only a leader does.
     struct Successor {
         std::size_t member;
-        std::unique_ptr<FramedStream> link;
-        Frame reply;  ///< Valid until the link receives again.
+        std::unique_ptr<TlsLink> link;
+        ReceivedFrame reply;
     };
 
     /// Leaves out the leader, and members whose names are not resolved yet.
     TlsSuccessorSearch(const std::vector<Endpoint> &members, std::size_t leader, std::string connectRequest);
 
-    std::optional<Successor> poll(const TlsCredentials &credentials, Time now);
+    std::optional<Successor> poll(ConnectionPool &pool, Time now);
 
 private:
     struct Candidate {
         std::size_t member = 0;
-        std::string host;
+        Endpoint endpoint;
         SocketAddress address;
-        std::unique_ptr<FramedStream> link;
+        std::unique_ptr<TlsLink> link;
         bool awaitsReply = false;
         Time notBefore = Time::min();
     };
 
-    std::optional<Frame> ask(Candidate &candidate, const TlsCredentials &credentials, Time now) const;
+    std::optional<ReceivedFrame> ask(Candidate &candidate, ConnectionPool &pool, Time now) const;
 
     std::string connectRequest_;
     std::vector<Candidate> candidates_;

@@ -2,7 +2,6 @@
 
 #include "../lookup.hpp"
 
-#include <stowage/secrets_file.hpp>
 #include <stowage_codecs/SessionClose.h>
 #include <stowage_codecs/SessionKeepAlive.h>
 
@@ -15,11 +14,17 @@ namespace {
 constexpr std::chrono::seconds kKeepAliveInterval{1};
 constexpr std::chrono::seconds kSilence{5};
 
+/// A chunk's own keepalives normally keep its session open. It sends a session keepalive only after so long without them.
+constexpr std::chrono::seconds kChunkKeepAliveInterval{3};
+
 /// How long a frame to a cluster may stay unanswered before a keepalive tests the connection.
 constexpr std::chrono::milliseconds kUnanswered{250};
 
 /// How long a keepalive may stay unanswered before the other members are contacted.
 constexpr std::chrono::milliseconds kSearchDelay{400};
+
+/// Longer for chunks, so that a short pause of the leader does not cost TLS handshakes for every node.
+constexpr std::chrono::milliseconds kChunkSearchDelay{750};
 
 /// A member that stands still must not keep a client from the others for long. Each that does not answer adds a half.
 constexpr std::chrono::seconds kFirstPatience{2};
@@ -33,35 +38,25 @@ std::string nameOf(const Endpoint &endpoint) {
     return (endpoint.host.find(':') == std::string::npos ? endpoint.host : "[" + endpoint.host + "]") + ":" + endpoint.port;
 }
 
-std::chrono::nanoseconds firstPatience(const ExtentManagerClient::Context &context, std::size_t members) {
-    return members == 1 ? context.connectTimeout : std::min<std::chrono::nanoseconds>(kFirstPatience, context.connectTimeout);
+std::chrono::nanoseconds firstPatience(const TlsSession::Settings &settings, std::size_t members) {
+    return members == 1 ? settings.connectTimeout : std::min<std::chrono::nanoseconds>(kFirstPatience, settings.connectTimeout);
 }
 
 }  // namespace
 
-TlsSession::TlsSession(ExtentManagerClient::Context context, Identity &identity, Listener listener)
-    : context_(std::move(context)),
+TlsSession::TlsSession(Settings settings, std::shared_ptr<ConnectionPool> pool, Identity &identity, Listener listener)
+    : settings_(std::move(settings)),
+      pool_(std::move(pool)),
       identity_(identity),
       listener_(std::move(listener)),
-      members_(Endpoint::parse(context_.server)),
+      members_(Endpoint::parse(settings_.server)),
       handshake_(secret_, identity, Handshake::Carrier::Tls),
-      random_(std::random_device{}()),
-      delay_(context_.reconnectDelay),
-      patience_(firstPatience(context_, members_.size())),
+      random_(pool_->jitterSeed()),
+      delay_(settings_.reconnectDelay),
+      patience_(firstPatience(settings_, members_.size())),
       member_(members_.size() - 1) {
-    if (std::min({context_.connectTimeout, context_.reconnectDelay, context_.maxReconnectDelay}).count() <= 0) {
+    if (std::min({settings_.connectTimeout, settings_.reconnectDelay, settings_.maxReconnectDelay}).count() <= 0) {
         throw std::invalid_argument("connectTimeout, reconnectDelay and maxReconnectDelay must be positive");
-    }
-    if (context_.certificateFile.empty() != context_.keyFile.empty()) {
-        throw std::invalid_argument("a certificate needs its key; name certificateFile and keyFile, or neither");
-    }
-    readFiles();
-}
-
-void TlsSession::readFiles() {
-    credentials_ = TlsCredentials(context_.caFile, context_.certificateFile, context_.keyFile);
-    if (!context_.secretsFile.empty()) {
-        secret_ = readExtentManagerSecret(context_.secretsFile);
     }
 }
 
@@ -69,17 +64,23 @@ int TlsSession::poll(Time now) {
     now_ = now;
     try {
         return advance();
+    } catch (const UnusableFile &failure) {
+        failRound(failure.what());
     } catch (const BrokenStream &failure) {
         fail(failure.what());
     } catch (const BadFrame &failure) {
-        fail(std::string("the server has sent what cannot be right: ") + failure.what());
+        fail(describe(failure));
     }
     return 1;
 }
 
 bool TlsSession::offer(const char *frame, std::size_t length) {
     offeredAt_ = offeredAt_.value_or(now_);
-    return state_ == State::Open && link_->offer(frame, length);
+    const bool isTaken = state_ == State::Open && link_->offer(frame, length);
+    if (isTaken && isChunk()) {
+        keepAliveAt_ = now_ + kChunkKeepAliveInterval;
+    }
+    return isTaken;
 }
 
 int TlsSession::advance() {
@@ -96,40 +97,63 @@ int TlsSession::advance() {
         case State::LookingUp: work = lookUpMember(); break;
         case State::Greeting: work = receive(); break;
         case State::Connecting:
-            if (link_->stream().connect()) {
-                char words[kWordsLength];
-                handshake_.begin();
-                link_->offer(words, handshake_.encodeConnectRequest(words, sizeof words));
-                enter(State::Greeting);
+            if (link_->connect()) {
+                requestSession();
                 return 1;
             }
             break;
     }
     if (state_ >= State::LookingUp && state_ <= State::Greeting && now_ >= deadline_) {
-        patience_ = std::min(patience_ + patience_ / 2, context_.connectTimeout);
-        throw BrokenStream(state_ == State::LookingUp    ? "the name service did not answer; check the name, or use an address"
-                           : state_ == State::Connecting ? "nobody answers; check that the server runs, and that TCP passes"
-                                                         : "it speaks TLS, but did not open the session in time; check its load");
+        timeOut();
     }
     return work;
 }
 
-/// Begins behind the member that was tried last: after a lost session that one is least likely to lead.
-void TlsSession::beginRound() {
-    try {
-        readFiles();
-    } catch (const std::runtime_error &failure) {
-        backOff(std::string("no session: ") + failure.what());
-        return;
+void TlsSession::requestSession() {
+    char words[kWordsLength];
+    handshake_.begin();
+    link_->offer(words, handshake_.encodeConnectRequest(words, sizeof words));
+    enter(State::Greeting);
+}
+
+void TlsSession::timeOut() {
+    patience_ = std::min(patience_ + patience_ / 2, settings_.connectTimeout);
+    const char *const why = state_ == State::LookingUp    ? "the name service did not answer; check the name, or use an address"
+                            : state_ == State::Connecting ? "nobody answers; check that the server runs, and that TCP passes"
+                                                          : "it speaks TLS, but did not open the session in time; check its load";
+    // Chunks that retry in turns would keep a dead connection in the pool forever. An open session has its own timeout.
+    if (link_ && !link_->connection()->isServing()) {
+        link_->abort(why);
     }
+    throw BrokenStream(why);
+}
+
+void TlsSession::reopen() {
+    if (state_ == State::Open) {
+        sendWithSessionId<codecs::SessionClose>();
+        // A new stream, so that late frames of the old session are discarded.
+        link_ = std::make_unique<TlsLink>(link_->connection());
+        clearRound();
+        requestSession();
+    }
+}
+
+void TlsSession::clearRound() {
     failures_.clear();
     round_.clear();
     addresses_.clear();
+}
+
+/// Begins behind the member that was tried last: after a lost session that one is least likely to lead.
+void TlsSession::beginRound() {
+    clearRound();
     for (std::size_t i = 1; i <= members_.size(); i++) {
         round_.push_back((member_ + i) % members_.size());
         // Also those that this round will not need: DNS may be down at the next failover.
         lookUp(members_[round_.back()]);
     }
+    // Another chunk of this node may have found the leader already.
+    std::stable_partition(round_.begin(), round_.end(), [this](std::size_t each) { return pool_->isServedBy(members_[each]); });
     tryNext();
 }
 
@@ -141,7 +165,7 @@ void TlsSession::tryNext() {
         round_.pop_front();
         enter(State::LookingUp);
     } else {
-        backOff("no session: " + failures_);
+        failRound(failures_);
     }
 }
 
@@ -158,7 +182,7 @@ int TlsSession::lookUpMember() {
     }
     const SocketAddress address = addresses_.front();
     addresses_.pop_front();
-    link_ = std::make_unique<FramedStream>(*credentials_, members_[member_].host, address);
+    link_ = pool_->open(members_[member_], address);
     enter(State::Connecting);
     return 1;
 }
@@ -172,18 +196,24 @@ int TlsSession::receive() {
     link_->flush();
     int count = 0;
     for (; count < kFramesPerPoll && link_; count++) {
-        const std::optional<Frame> frame = link_->receive();
-        if (!frame) {
-            break;
+        std::optional<ReceivedFrame> received = link_->receive();
+        const bool isActive = link_->takeActivity();
+        if (received || isActive) {
+            receivedAt_ = now_;
+            unansweredSince_.reset();
+            offeredAt_.reset();
+            search_.reset();
         }
-        unansweredSince_.reset();
-        offeredAt_.reset();
-        search_.reset();
+        if (!received) {
+            // Frames for other chunks count as work: they have left the socket, so the caller must not wait for it.
+            return count + (isActive ? 1 : 0);
+        }
+        const Frame frame = received->view();
         if (state_ == State::Greeting) {
-            onGreeting(*frame);
-        } else if (frame->templateId() != codecs::SessionEvent::sbeTemplateId()) {
-            listener_.onFrame(*frame, now_);
-        } else if (auto event = frame->as<codecs::SessionEvent>();
+            onGreeting(frame);
+        } else if (frame.templateId() != codecs::SessionEvent::sbeTemplateId()) {
+            listener_.onFrame(frame, now_);
+        } else if (auto event = frame.as<codecs::SessionEvent>();
                    event.closed() == codecs::BooleanType::TRUE || event.result() != ResultCode::OK) {
             throw BrokenStream("the server closed the session: " + textOf(event));
         }
@@ -201,9 +231,7 @@ void TlsSession::onGreeting(const Frame &frame) {
                                    ? "no majority of the members has elected a leader; start those that are down"
                                    : "this member does not lead; check that all members are named");
         } else if (isFinal(event.result())) {
-            const Refusal refusal{event.result(), event.reason(), 0, 0, "the server refused the session: " + textOf(event)};
-            close();
-            listener_.onRefusedForGood(refusal);
+            onRefusedForGood(event);
             return;
         } else if (event.result() != ResultCode::OK) {
             throw BrokenStream("the server refused the session: " + textOf(event));
@@ -212,18 +240,36 @@ void TlsSession::onGreeting(const Frame &frame) {
     char words[kWordsLength];
     switch (handshake_.onFrame(frame)) {
         case Handshake::Heard::Nothing: break;
-        case Handshake::Heard::Challenge: link_->offer(words, handshake_.encodeChallengeResponse(words, sizeof words)); break;
+        case Handshake::Heard::Challenge:
+            secret_ = pool_->readSecret().value_or(settings_.secret);
+            link_->offer(words, handshake_.encodeChallengeResponse(words, sizeof words));
+            break;
         case Handshake::Heard::Open: onOpen(frame); break;
         case Handshake::Heard::Refused: throw BrokenStream(handshake_.refusal().text);
     }
+}
+
+void TlsSession::onRefusedForGood(codecs::SessionEvent &event) {
+    std::string why = textOf(event);
+    // The server sees only a wrong proof, and would advise another secret.
+    if (event.reason() == Reason::CREDENTIALS_WRONG && secret_.empty()) {
+        why = std::string("this client has no secret, and no certificate for its role; use a directory from 'stowage client issue "
+                          "--role ") +
+              (isChunk() ? "agent" : "extent-manager") + "', and check that the server has tls.client-ca";
+    }
+    close();
+    listener_.onRefusedForGood({event.result(), event.reason(), 0, 0, "the server refused the session: " + why});
 }
 
 void TlsSession::onOpen(const Frame &verdict) {
     const std::uint32_t told = verdict.as<codecs::SessionEvent>().maxCommandLength();
     maxFrameLength_ = told == 0 || told == codecs::SessionEvent::maxCommandLengthNullValue() ? FramedStream::kMaxFrameLength : told;
     state_ = State::Open;
-    delay_ = context_.reconnectDelay;
-    patience_ = firstPatience(context_, members_.size());
+    link_->markSessionOpen();
+    receivedAt_ = now_;
+    random_.seed(pool_->jitterSeed());
+    delay_ = settings_.reconnectDelay;
+    patience_ = firstPatience(settings_, members_.size());
     keepAliveAt_ = now_ + kKeepAliveInterval;
     listener_.onOpen();
 }
@@ -241,19 +287,27 @@ void TlsSession::preferLeader(const std::string &named) {
 /// Silence counts from a keepalive on, so that a program that has stood still itself does not blame the server.
 int TlsSession::keepAlive() {
     if (unansweredSince_ && now_ - *unansweredSince_ >= kSilence) {
-        throw BrokenStream("the server does not answer any more; check that it runs");
+        const char *const why = "the server does not answer any more; check that it runs";
+        link_->abort(why);
+        throw BrokenStream(why);
     }
     const bool isCluster = members_.size() > 1;
-    if (isCluster && unansweredSince_ && now_ - *unansweredSince_ >= kSearchDelay && followSuccessor()) {
+    const auto searchDelay = isChunk() ? kChunkSearchDelay : kSearchDelay;
+    if (isCluster && unansweredSince_ && now_ - *unansweredSince_ >= searchDelay && followSuccessor()) {
         return 1;
     }
     const bool isReplyLate = isCluster && !unansweredSince_ && offeredAt_ && now_ - *offeredAt_ >= kUnanswered;
-    if (now_ < keepAliveAt_ && !isReplyLate) {
+    const bool isQuiet = !unansweredSince_ && now_ - receivedAt_ >= kKeepAliveInterval;
+    const bool isDue = now_ >= keepAliveAt_;
+    if (!isDue && !isReplyLate && !isQuiet) {
         return 0;
     }
-    keepAliveAt_ = now_ + kKeepAliveInterval;
     unansweredSince_ = unansweredSince_.value_or(now_);
-    sendWithSessionId<codecs::SessionKeepAlive>();
+    // One keepalive tests the connection for all chunks on it.
+    if (link_->claimProbe() || isDue) {
+        keepAliveAt_ = now_ + (isChunk() ? kChunkKeepAliveInterval : kKeepAliveInterval);
+        sendWithSessionId<codecs::SessionKeepAlive>();
+    }
     return 1;
 }
 
@@ -264,22 +318,20 @@ bool TlsSession::followSuccessor() {
         handshake_.begin();
         search_.emplace(members_, member_, std::string(request, handshake_.encodeConnectRequest(request, sizeof request)));
     }
-    auto successor = search_->poll(*credentials_, now_);
+    auto successor = search_->poll(*pool_, now_);
     if (!successor) {
         return false;
     }
     fail("the leader is unresponsive, and another member has taken over");
     // A callback may have closed the client.
     if (state_ == State::BackingOff) {
-        failures_.clear();
-        round_.clear();
-        addresses_.clear();
+        clearRound();
         unansweredSince_.reset();
         offeredAt_.reset();
         member_ = successor->member;
         link_ = std::move(successor->link);
         enter(State::Greeting);
-        onGreeting(successor->reply);
+        onGreeting(successor->reply.view());
     }
     return true;
 }
@@ -307,9 +359,8 @@ void TlsSession::fail(const std::string &why) {
     search_.reset();
     const std::string text = nameOf(members_[member_]) + ": " + why;
     if (state_ == State::Open) {
-        state_ = State::BackingOff;
-        listener_.onLost();
-        backOff("session lost: " + text);
+        backOff();
+        listener_.onLost(text);
         return;
     }
     if (failures_.find(text) == std::string::npos) {
@@ -318,14 +369,17 @@ void TlsSession::fail(const std::string &why) {
     tryNext();
 }
 
+void TlsSession::failRound(const std::string &why) {
+    link_.reset();
+    backOff();
+    listener_.onConnectFailed("no session: " + why);
+}
+
 /// Each pause is shortened by up to a half at random, so that clients that lost their server together do not all come back at once.
-void TlsSession::backOff(const std::string &text) {
+void TlsSession::backOff() {
     state_ = State::BackingOff;
     deadline_ = now_ + delay_ - Nanoseconds(std::uniform_int_distribution<std::int64_t>(0, delay_.count() / 2)(random_));
-    delay_ = std::min(delay_ * 2, context_.maxReconnectDelay);
-    if (context_.onTrouble) {
-        context_.onTrouble(text);
-    }
+    delay_ = std::min(delay_ * 2, settings_.maxReconnectDelay);
 }
 
 }  // namespace stowage

@@ -1,10 +1,8 @@
 #pragma once
 
 #include "../handshake.hpp"
-#include "framed_stream.hpp"
+#include "connection_pool.hpp"
 #include "successor_search.hpp"
-
-#include <stowage/extent_manager_client.hpp>
 
 #include <deque>
 #include <random>
@@ -19,56 +17,75 @@ namespace stowage {
 ///
 /// A round tries each address of each member once, the one first that a follower names. Rounds are further and further apart.
 /// An open session goes straight to Greeting if its leader is unresponsive and another member accepts a connect request.
+/// Sessions with the same pool share their connections.
 class TlsSession final : public FrameSink {
 public:
-    using Time = ExtentProtocol::Time;
+    using Time = std::chrono::steady_clock::time_point;
     using Nanoseconds = std::chrono::nanoseconds;
+
+    /// The fields of the same names in the clients' contexts.
+    struct Settings {
+        std::string server;
+        std::vector<std::uint8_t> secret;  ///< Used if the pool has no secrets file.
+        Nanoseconds connectTimeout;
+        Nanoseconds reconnectDelay;
+        Nanoseconds maxReconnectDelay;
+    };
 
     /// Called by poll().
     struct Listener {
         std::function<void()> onOpen;
         std::function<void(const Frame &, Time)> onFrame;  ///< May throw BadFrame.
-        std::function<void()> onLost;
+        std::function<void(const std::string &)> onLost;
+        std::function<void(const std::string &)> onConnectFailed;
         std::function<void(const Refusal &)> onRefusedForGood;
     };
 
-    /// Throws as ExtentManagerClient's constructor.
-    TlsSession(ExtentManagerClient::Context context, Identity &identity, Listener listener);
+    /// Throws std::invalid_argument if the settings are invalid.
+    TlsSession(Settings settings, std::shared_ptr<ConnectionPool> pool, Identity &identity, Listener listener);
     ~TlsSession() { close(); }
 
     int poll(Time now);
     void close();
 
+    /// Replaces an open session with one for the current identity, on the same connection.
+    void reopen();
+
     bool offer(const char *frame, std::size_t length) override;
     [[nodiscard]] std::size_t maxFrameLength() const override { return maxFrameLength_; }
-    [[nodiscard]] int descriptor() const { return link_ ? link_->stream().descriptor() : -1; }
-    [[nodiscard]] bool waitsToWrite() const { return link_ && link_->stream().waitsToWrite(); }
+    [[nodiscard]] int descriptor() const { return link_ ? link_->descriptor() : -1; }
+    [[nodiscard]] bool waitsToWrite() const { return link_ && link_->waitsToWrite(); }
 
 private:
     enum class State { BackingOff, LookingUp, Connecting, Greeting, Open, Closed };
 
-    void readFiles();
     int advance();
     void beginRound();
     int lookUpMember();
     void tryNext();
     void enter(State state);
+    void requestSession();
+    [[noreturn]] void timeOut();
+    void clearRound();
     int receive();
     void onGreeting(const Frame &frame);
+    void onRefusedForGood(codecs::SessionEvent &event);
     void onOpen(const Frame &verdict);
     void preferLeader(const std::string &named);
     int keepAlive();
     bool followSuccessor();
     void fail(const std::string &why);
-    void backOff(const std::string &text);
+    void failRound(const std::string &why);
+    void backOff();
+    [[nodiscard]] bool isChunk() const { return identity_.role == codecs::Role::CHUNK; }
     template <typename Message>
     void sendWithSessionId();
 
-    const ExtentManagerClient::Context context_;
+    const Settings settings_;
+    const std::shared_ptr<ConnectionPool> pool_;
     Identity &identity_;
     const Listener listener_;
     const std::vector<Endpoint> members_;
-    std::optional<TlsCredentials> credentials_;
     std::vector<std::uint8_t> secret_;
     Handshake handshake_;
     std::minstd_rand random_;
@@ -83,9 +100,10 @@ private:
     std::deque<SocketAddress> addresses_;  ///< The same of this member's addresses.
     std::string failures_;                 ///< Of this round.
 
-    std::unique_ptr<FramedStream> link_;
+    std::unique_ptr<TlsLink> link_;
     std::size_t maxFrameLength_ = FramedStream::kMaxFrameLength;
-    Time keepAliveAt_;
+    Time keepAliveAt_;                     ///< When this session must send something to stay open.
+    Time receivedAt_;                      ///< When the connection last received a frame, for any session.
     std::optional<Time> unansweredSince_;  ///< Of the oldest unanswered keepalive.
     std::optional<Time> offeredAt_;        ///< Of the first frame since anything was received.
     std::optional<TlsSuccessorSearch> search_;

@@ -18,6 +18,9 @@ namespace {
 /// For ALPN, with its length before it.
 constexpr std::string_view kProtocol = "\x09stowage/1";
 
+/// The second name is never selected. It lets a busy server complete the handshakes of other clients first.
+constexpr std::string_view kChunkProtocols = "\x09stowage/1\x0Dstowage-chunk";
+
 /// Empties the thread's queue of OpenSSL's errors, and tells the first: the cause.
 std::string takeError() {
     const unsigned long first = ERR_get_error();
@@ -61,11 +64,16 @@ bool isAboutOurCertificate(unsigned long error) {
 
 }  // namespace
 
-TlsCredentials::TlsCredentials(const std::string &caFile, const std::string &certificateFile, const std::string &keyFile)
+TlsCredentials::TlsCredentials(const std::string &caFile, const std::string &certificateFile, const std::string &keyFile,
+                               codecs::Role::Value role)
     : context_(SSL_CTX_new(TLS_client_method()), SSL_CTX_free) {
     SSL_CTX *const context = context_.get();
     requireFile(context != nullptr && SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) == 1, "TLS 1.3");
     ERR_clear_error();
+    const std::string_view protocols = role == codecs::Role::CHUNK ? kChunkProtocols : kProtocol;
+    requireFile(SSL_CTX_set_alpn_protos(context, reinterpret_cast<const unsigned char *>(protocols.data()),
+                                        static_cast<unsigned>(protocols.size())) == 0,
+                "ALPN");
     SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
     // As in Java, each certificate of caFile is a trust anchor. OpenSSL would insist on a self-signed one.
     X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
@@ -128,8 +136,7 @@ TlsStream::Socket::~Socket() {
 TlsStream::TlsStream(const TlsCredentials &credentials, const std::string &host, const SocketAddress &address)
     : ssl_(SSL_new(credentials.context_.get()), SSL_free), host_(host) {
     SSL *const ssl = ssl_.get();
-    const auto *const protocol = reinterpret_cast<const unsigned char *>(kProtocol.data());
-    if (ssl == nullptr || SSL_set_alpn_protos(ssl, protocol, kProtocol.size()) != 0 ||
+    if (ssl == nullptr ||
         (isAddress(host) ? X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host.c_str()) != 1
                          : SSL_set1_host(ssl, host.c_str()) != 1 ||
                                SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, host_.data()) != 1)) {

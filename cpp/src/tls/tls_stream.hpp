@@ -2,6 +2,8 @@
 
 #include "../datagram_socket.hpp"
 
+#include <stowage_codecs/Role.h>
+
 #include <memory>
 #include <stdexcept>
 
@@ -15,7 +17,8 @@ namespace stowage {
 class TlsCredentials {
 public:
     /// Empty names: the system's authorities; no certificate. Throws std::runtime_error, whose text says what to do.
-    TlsCredentials(const std::string &caFile, const std::string &certificateFile, const std::string &keyFile);
+    TlsCredentials(const std::string &caFile, const std::string &certificateFile, const std::string &keyFile,
+                   codecs::Role::Value role);
 
 private:
     friend class TlsStream;

@@ -37,6 +37,7 @@ class CppCodecsTest {
             "SessionEvent",
             "SessionClose",
             "Datagram",
+            "StreamHeader",
             "RegisterNode",
             "RegisterNodeReply",
             "RegisterChunk",

@@ -1,0 +1,51 @@
+#ifndef STOWAGE_TLS_CONNECTION_POOL_HPP
+#define STOWAGE_TLS_CONNECTION_POOL_HPP
+
+#include "tls_link.hpp"
+
+#include <stowage/tls.hpp>
+
+namespace stowage {
+
+/// A certificate, key or secrets file cannot be used. Trying another member would not help.
+struct UnusableFile : BrokenStream {
+    using BrokenStream::BrokenStream;
+};
+
+/// The connections of one extent manager, or of the chunks of one node: at most one to each address of a member. Thread-safe.
+class ConnectionPool {
+public:
+    /// Reads the files to validate them. Throws std::invalid_argument and UnusableFile.
+    ConnectionPool(TlsFiles files, codecs::Role::Value role);
+
+    /// Adds a stream to the connection with that address. If there is none, reads the files and connects. Throws BrokenStream.
+    std::unique_ptr<TlsLink> open(const Endpoint &member, const SocketAddress &address);
+
+    /// Whether a session is open with that member.
+    [[nodiscard]] bool isServedBy(const Endpoint &member) const;
+
+    /// Returns nothing if there is no secrets file. Throws UnusableFile.
+    [[nodiscard]] std::optional<std::vector<std::uint8_t>> readSecret() const;
+
+    /// Seeds the jitter of reconnect delays. The sessions of a pool retry together, and so share their TLS handshakes too.
+    [[nodiscard]] unsigned jitterSeed() const { return jitterSeed_; }
+
+private:
+    struct Entry {
+        Endpoint member;
+        SocketAddress address;
+        std::weak_ptr<TlsConnection> connection;
+    };
+
+    [[nodiscard]] TlsCredentials readCredentials() const;
+
+    const TlsFiles files_;
+    const codecs::Role::Value role_;
+    const unsigned jitterSeed_;
+    mutable std::mutex mutex_;
+    std::vector<Entry> entries_;
+};
+
+}  // namespace stowage
+
+#endif
