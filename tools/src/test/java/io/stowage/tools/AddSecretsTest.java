@@ -45,7 +45,10 @@ class AddSecretsTest {
             assertThat(run("status")).doesNotContain("NO_SECRETS");
 
             // when
-            Cli.run("init", "--add-secrets", "--dir", directory.toString()).text();
+            assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
+                            .text())
+                    .containsPattern("SERVICE_MANAGER on this machine .* restart it with .*secrets.service-manager")
+                    .doesNotContain("OPERATOR");
             final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
             while (server.context().sessions().secrets().isEmpty() && !Thread.interrupted()) {
                 idle.idle();

@@ -149,8 +149,15 @@ class NamedClientsTest {
         assertThat(as("ada", "client list").text()).containsPattern("node5 +CHUNK +NAMED_CERTIFICATE +127.0.0.1");
 
         revokeBobAndSharedCredentials(aeron(server), datagrams(server));
-        as("ada", "client revoke --certificate " + client("node5").resolve("client.crt"))
-                .text();
+        assertThat(as(
+                                "ada",
+                                "client revoke --json --certificate "
+                                        + client("node5").resolve("client.crt"))
+                        .json()
+                        .get("clients")
+                        .toString())
+                .contains("\"name\":\"node5\"", "--role agent --node 127.0.0.1")
+                .doesNotContain("switch to TLS");
         assertThatThrownBy(() -> open(certified("node5").role(Role.CHUNK))).hasMessageContaining("'node5' is revoked");
         agent.close();
 
@@ -333,7 +340,11 @@ class NamedClientsTest {
     private void revokeBobAndSharedCredentials(final SessionContext aeron, final SessionContext datagrams) {
         final StowageClient bob = open(certified("bob"));
         assertThat(as("bob", "client revoke bob").errorLine(ExitCode.FAILED)).contains("your own credentials");
-        assertThat(as("ada", "client revoke bob").text()).contains("OPERATOR at 127.0.0.1", "Role secrets still work");
+        assertThat(as("ada", "client revoke bob").text())
+                .contains(
+                        "OPERATOR at 127.0.0.1 (certificate 'bob')",
+                        "client issue NEW-NAME --role operator",
+                        "Role secrets still work");
         assertThat(awaitLoss(bob)).contains("'bob' is revoked");
 
         final List<StowageClient> shared = List.of(
@@ -345,9 +356,13 @@ class NamedClientsTest {
                 .contains("also holds a role secret");
         assertThat(as("operator", "client revoke --shared --force").errorLine(ExitCode.FAILED))
                 .contains("your own credentials");
-        assertThat(as("ada", "client revoke --shared").errorLine(ExitCode.FAILED))
-                .contains("CHUNK at 127.0.0.1", "--force");
-        assertThat(as("ada", "client revoke --shared --force").text()).contains("Backups that follow the log");
+        final Cli.Result refused = as("ada", "client revoke --shared");
+        assertThat(refused.errorLine(ExitCode.FAILED))
+                .contains("CHUNK at 127.0.0.1 (address of node ", "datagrams or Aeron to TLS", "--force");
+        assertThat(refused.out()).contains("client issue NAME --role agent --node 127.0.0.1", "Stowage::tls");
+        assertThat(as("ada", "client revoke --shared --json").out()).isEmpty();
+        assertThat(as("ada", "client revoke --shared --force").text())
+                .contains("Stowage::tls", "Backups that follow the log");
         shared.forEach(NamedClientsTest::awaitLoss);
         assertRevoked("bob", "operator", "read-only");
         assertThatThrownBy(() -> open(tls(new TlsFiles(client("ada").resolve("ca.crt"), null, null))

@@ -118,6 +118,10 @@ final class IssueClient implements Runnable {
                             ? "On the node, copy its files into a subdirectory '" + DataDirectory.AGENT_IDENTITY
                                     + "' of the data directory, and restart the agent."
                             : "Copy it to the client as a new directory, and pass that as --dir.");
+            if (client.role() == MachineSecrets.AGENT) {
+                terminal.line(
+                        "Your own storage daemon must connect over TLS to use them: with TlsConnector in Java, or Stowage::tls in C++.");
+            }
         }
     }
 

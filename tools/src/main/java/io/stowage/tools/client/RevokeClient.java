@@ -2,7 +2,6 @@ package io.stowage.tools.client;
 
 import io.stowage.client.ResultText;
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.ClientRow;
 import io.stowage.codecs.CredentialKind;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
@@ -35,24 +34,24 @@ final class RevokeClient extends RevocationCommand {
             final RevocationKind kind,
             final String subject,
             final List<Revocation> revoked) {
-        final Revocation revocation = new Revocation(kind, subject);
-        final List<ClientRow> affected = operator.access().clients().stream()
-                .filter(row -> revocation.covers(row.credential(), row.name(), row.key()))
-                .toList();
+        final List<AffectedClient> affected = AffectedClient.list(operator, new Revocation(kind, subject));
         final boolean areSecretsValid = !revoked.contains(Revocation.SHARED);
         if (areSecretsValid && kind == RevocationKind.SHARED) {
             requireUnused(affected);
         } else if (areSecretsValid
                 && !isForced
                 && (comesWithSecret()
-                        || affected.stream().anyMatch(row -> row.name().startsWith(ClientIdentity.SHARED_PREFIX)))) {
+                        || affected.stream()
+                                .anyMatch(client -> client.row().name().startsWith(ClientIdentity.SHARED_PREFIX)))) {
             throw new ToolException(
                     "nothing was revoked: this client's directory also holds a role secret, with which it could return; move to named clients and run"
-                            + " 'stowage client revoke --shared', or rotate the secrets and add --force");
+                            + " 'stowage client revoke --shared', or rotate the secrets and add --force"
+                            + (affected.isEmpty() ? "" : " to disconnect " + names(affected)));
         }
         final StringBuilder done = new StringBuilder("revoked " + description());
         if (!affected.isEmpty()) {
             done.append("; recently connected: ").append(names(affected));
+            affected.forEach(client -> done.append('\n').append(client.text()));
         } else if (kind != RevocationKind.SHARED) {
             done.append("; no such client was connected in the last two minutes, so check the spelling");
         }
@@ -74,26 +73,32 @@ final class RevokeClient extends RevocationCommand {
                 subject,
                 "recentClients",
                 affected.size(),
+                "clients",
+                affected.stream().map(AffectedClient::json).toList(),
                 "sharedAccepted",
                 secretsRemain);
     }
 
-    private void requireUnused(final List<ClientRow> affected) {
+    private void requireUnused(final List<AffectedClient> affected) {
         if (connection().certificate().kind() != CredentialKind.NAMED_CERTIFICATE) {
             throw new ToolException(ResultText.of(ResultCode.CONFLICT, Reason.WOULD_LOCK_OUT, 0, 0));
         }
-        if (!affected.isEmpty() && !isForced) {
-            throw new ToolException(
-                    "nothing was revoked: shared credentials were used in the last two minutes by " + names(affected)
-                            + "; give each a directory from 'stowage client issue', or add --force to disconnect them");
+        if (affected.isEmpty() || isForced) {
+            return;
         }
+        if (!isJson()) {
+            affected.forEach(client -> terminal().line(client.text()));
+        }
+        final String transport = affected.stream().allMatch(AffectedClient::hasCertificate)
+                ? ""
+                : ", switch those that use datagrams or Aeron to TLS";
+        throw new ToolException("nothing was revoked: shared credentials were used in the last two minutes by "
+                + names(affected) + "; give each a directory from 'stowage client issue'" + transport
+                + " and try again two minutes later, or add --force to disconnect them");
     }
 
-    private static String names(final List<ClientRow> clients) {
-        return clients.stream()
-                        .limit(MAX_NAMED)
-                        .map(row -> row.role() + (row.address().isEmpty() ? "" : " at " + row.address()))
-                        .collect(Collectors.joining(", "))
+    private static String names(final List<AffectedClient> clients) {
+        return clients.stream().limit(MAX_NAMED).map(AffectedClient::name).collect(Collectors.joining(", "))
                 + (clients.size() > MAX_NAMED ? " and " + (clients.size() - MAX_NAMED) + " more" : "");
     }
 }

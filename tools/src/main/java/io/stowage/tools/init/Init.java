@@ -194,11 +194,15 @@ public final class Init implements Runnable {
         final Path path = directory.path();
         final LateSecrets.Written written =
                 LateSecrets.write(directory, Invocation.of(spec).overrides());
+        final List<String> warnings = written.added().isEmpty()
+                ? ClientsWithoutSecret.warnings(directory, Invocation.of(spec).overrides())
+                : List.of();
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {
             terminal.line(Json.line(Json.with("secrets", written.ofServers().getFirst())
                     .with("directory", path)
-                    .with("clientSecrets", clientSecrets(path))));
+                    .with("clientSecrets", clientSecrets(path))
+                    .with("warnings", warnings)));
             return;
         }
         if (!written.added().isEmpty()) {
@@ -212,6 +216,8 @@ public final class Init implements Runnable {
                         terminal.line("secrets        " + file + " (mode 600, for servers only; grants every role)"));
         printClientSecretsFiles(terminal, path);
         terminal.line("A running server requires them within seconds; existing sessions stay open until it stops.");
+        warnings.forEach(terminal::line);
+        terminal.line("Commands and agents that use this data directory find the secrets by themselves.");
     }
 
     private void initMembers(final Path path, final MemberEndpoints endpoints) {
