@@ -27,6 +27,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -79,6 +80,52 @@ class CppClientIT {
     void shouldPassItsOwnTests() throws Exception {
         assertThat(build.run(build.program("stowage_test").toString()))
                 .contains("ChunkClient.", "ChunkIdentity.", "PathWatch.");
+    }
+
+    @Test
+    void shouldPassItsTlsTests() throws Exception {
+        assertThat(build.make("tls_test").run(build.program("tls_test").toString()))
+                .contains("TlsChunks.", "ClientDirectory.");
+    }
+
+    @Test
+    void shouldLinkEachInstalledLibraryWithOnlyItsOwnDependencies() throws Exception {
+        final Path prefix = build.make("stowage_extent_manager").install();
+        Files.writeString(scratch.resolve("datagrams.cpp"), """
+                #include <stowage/chunk_client.hpp>
+                int main() { return stowage::ChunkClient(stowage::ChunkClient::Context{}).poll(); }
+                """);
+        Files.writeString(scratch.resolve("tls.cpp"), """
+                #include <stowage/tls.hpp>
+                int main() { stowage::makeTlsConnector({}); }
+                """);
+        Files.writeString(scratch.resolve("manager.cpp"), """
+                #include <stowage/extent_manager_client.hpp>
+                int main() { return stowage::ExtentManagerClient(stowage::ExtentManagerClient::Context{}).poll(); }
+                """);
+        Files.writeString(scratch.resolve("CMakeLists.txt"), """
+                cmake_minimum_required(VERSION 3.20)
+                project(Links CXX)
+                find_package(Stowage REQUIRED COMPONENTS tls extent_manager)
+                add_executable(datagrams datagrams.cpp)
+                target_link_libraries(datagrams Stowage::stowage)
+                add_executable(tls tls.cpp)
+                target_link_libraries(tls Stowage::tls)
+
+                # The link line of a program that does not use CMake's targets.
+                add_executable(manager manager.cpp)
+                target_compile_features(manager PRIVATE cxx_std_17)
+                target_include_directories(manager PRIVATE ${CMAKE_PREFIX_PATH}/include)
+                target_link_directories(manager PRIVATE ${Stowage_DIR}/../..)
+                target_link_libraries(manager -lstowage_extent_manager -lstowage -lssl -lcrypto)
+                """);
+        final Path output = scratch.resolve("links");
+
+        build.run("cmake", "-S" + scratch, "-B" + output, "-DCMAKE_PREFIX_PATH=" + prefix);
+        build.run("cmake", "--build", output.toString());
+
+        assertThat(text(output.resolve("CMakeFiles/tls.dir/link.txt"))).contains("libssl");
+        assertThat(text(output.resolve("CMakeFiles/datagrams.dir/link.txt"))).doesNotContain("libssl");
     }
 
     @Test
@@ -148,6 +195,55 @@ class CppClientIT {
         new ChunkIdentity(new UUID(1, 2), 1, IP, port).write(foreign);
         assertThat(keep(daemon(log, server, data, foreign, port)).waitFor()).isOne();
         assertThat(text(log)).contains("stopped: ");
+    }
+
+    @Test
+    void shouldRunSeveralChunksWithANamedCertificateUntilItIsRevoked() throws Exception {
+        // given
+        build.make("stowage_tls");
+        final Path data = scratch.resolve("data");
+        final int port = FreePorts.inARow(5);
+        final String listener = "localhost:" + (port + 2);
+        final String options = " --dir " + data + " --connect tls:" + listener;
+        Cli.run("init", "--tls", "--tls-name", "localhost", "--dir", data.toString())
+                .text();
+        Cli.run(("client issue node1 --role agent --node " + IP + options).split(" "))
+                .text();
+        Files.writeString(
+                data.resolve("stowage.conf"), "tls.endpoint = \"" + listener + "\"\n", StandardOpenOption.APPEND);
+        started.add(serve(data.toString(), port));
+        final String[] list = ("chunk list --json --timeout 60" + options).split(" ");
+        final Path log = scratch.resolve("daemon.log");
+        final Path first = Files.createDirectory(scratch.resolve("first"));
+        final Path second = Files.createDirectory(scratch.resolve("second"));
+        final List<String> command = List.of((build.program("daemon") + " --tls-dir " + data.resolve("clients/node1")
+                        + " --ip " + IP + " --port " + (port + 3) + " --dir " + first + " --extra-dir")
+                .split(" "));
+        assertThat(Subprocess.of(command).arguments(first + "/.").run().out()).contains("is given twice");
+
+        // when
+        final Process daemon = keep(Subprocess.of(command)
+                .arguments(second.toString())
+                .outputTo(log)
+                .start());
+
+        // then
+        awaitRow(log, isAt(port + 3, "HEALTHY"), list);
+        awaitRow(log, isAt(port + 4, "HEALTHY"), list);
+
+        // when: one disk is unmounted
+        Files.delete(first.resolve(ChunkIdentity.FILE));
+
+        // then
+        awaitRow(log, isAt(port + 3, "LOST"), list);
+        awaitRow(log, isAt(port + 4, "HEALTHY"), list);
+
+        // when
+        Cli.run(("client revoke node1 --timeout 60" + options).split(" ")).text();
+
+        // then
+        assertThat(daemon.waitFor()).isOne();
+        assertThat(text(log)).contains(second + ": stopped: ", "the certificate of 'node1' is revoked");
     }
 
     @Test
@@ -352,8 +448,11 @@ class CppClientIT {
     }
 
     private static Predicate<JsonNode> isChunk(final int chunk, final int port, final String health) {
-        return row -> row.get("chunk").intValue() == chunk
-                && row.get("port").intValue() == port
+        return isAt(port, health).and(row -> row.get("chunk").intValue() == chunk);
+    }
+
+    private static Predicate<JsonNode> isAt(final int port, final String health) {
+        return row -> row.get("port").intValue() == port
                 && row.get("health").stringValue().equals(health);
     }
 
