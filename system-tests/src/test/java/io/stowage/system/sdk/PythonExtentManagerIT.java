@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.Role;
 import io.stowage.faults.Subprocess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests the Python example extent manager, and the event feed that it relies on, against three members with secrets and
@@ -24,27 +21,19 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 @Timeout(900)
 class PythonExtentManagerIT {
-    private static final String EXAMPLE = "../examples/src/main/python/extent_manager.py";
-
     @TempDir
     private Path scratch;
 
     @Test
-    void shouldKeepItsExtentsThroughALossCorrectedRacksADrainAndAFailover() throws IOException {
+    void shouldKeepItsExtentsThroughWrongTablesALossCorrectedRacksADrainAndAFailover() throws IOException {
         Subprocess.assumeInstalled("python3");
         final Path data = scratch.resolve("data");
         try (ExtentManagerTrial trial = new ExtentManagerTrial(scratch)) {
-            final Subprocess example = Subprocess.of(
-                    "python3",
-                    "-I",
-                    "-S",
-                    EXAMPLE,
-                    "--members=" + String.join(",", trial.members()),
-                    "--ca=" + trial.ca(),
-                    "--secrets=" + trial.secrets(),
-                    "--em=1",
-                    "--data=" + data,
-                    "--extents=" + ExtentManagerTrial.EXTENTS);
+            enactTableMistakes(trial, data);
+            final int incarnation = trial.get(Role.OPERATOR, "/v1/ems")
+                    .at("/rows/0/incarnation")
+                    .intValue();
+            final Subprocess example = PythonTableMistakes.example(trial, 1, data, ExtentManagerTrial.EXTENTS);
             trial.start(example);
             final JsonNode start = trial.get(Role.OPERATOR, "/v1/events");
             final String since = "/v1/events?after=" + start.get("position") + "&time=" + start.get("time");
@@ -71,11 +60,26 @@ class PythonExtentManagerIT {
                 final JsonNode em = trial.get(Role.OPERATOR, "/v1/ems").at("/rows/0");
                 return em.get("pendingBytes").longValue() == 0
                         && em.get("repositions").intValue() == 0
-                        && em.get("incarnation").intValue() == 2;
+                        && em.get("incarnation").intValue() == incarnation + 2;
             });
             assertThat(trial.output()).contains("rebuild: ", "spread: ", "drain: ");
         }
-        assertThatReplicasMatchTheTable(data);
+        PythonTableMistakes.assertThatReplicasMatchTheTable(data);
+    }
+
+    private void enactTableMistakes(final ExtentManagerTrial trial, final Path data) throws IOException {
+        try (PythonTableMistakes example = new PythonTableMistakes(trial, scratch, data)) {
+            example.givesAReleasedTableAnIdentity();
+            example.stopsWhenASecondCopyStarts();
+            example.cleansUpAfterACrashDuringAnAllocation();
+            example.refusesAnEmptyDirectory();
+            example.refusesAnEmptyTable();
+            example.refusesAnOldTable();
+            example.refusesAnotherManagersTable();
+            example.readsAllDataWithTheRightTable();
+            example.blocksRemovalAndStopAfterAnOldTableIsAccepted();
+            example.releasesTheChunksWhenTheNewestTableReturns();
+        }
     }
 
     private static String mayStop(final ExtentManagerTrial trial, final int owner, final String nodes) {
@@ -87,19 +91,5 @@ class PythonExtentManagerIT {
             return reply.at("/ems/0/basis").stringValue("").equals("COUNTED");
         });
         return answers.getLast();
-    }
-
-    private static void assertThatReplicasMatchTheTable(final Path data) throws IOException {
-        final JsonNode extents =
-                JsonMapper.shared().readTree(data.resolve("table.json")).get("extents");
-        for (int extent = 0; extent < ExtentManagerTrial.EXTENTS; extent++) {
-            for (final JsonNode chunk : extents.get(extent)) {
-                assertThat(data.resolve("chunk-" + chunk + "/extent-" + extent)).hasContent("data of extent " + extent);
-            }
-        }
-        try (Stream<Path> files = Files.walk(data)) {
-            assertThat(files.filter(file -> file.toFile().getName().startsWith("extent-")))
-                    .hasSize(3 * ExtentManagerTrial.EXTENTS);
-        }
     }
 }
