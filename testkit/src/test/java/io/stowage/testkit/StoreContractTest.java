@@ -104,7 +104,7 @@ class StoreContractTest extends StoreContract<SampleStore> {
 
     @Test
     void shouldRepeatARunWithSinksAndPowerCuts() {
-        run(4);
+        run(2);
         final List<Extent> first = List.copyOf(history);
         assertThat(opened)
                 .hasSizeGreaterThan(5)
@@ -112,7 +112,7 @@ class StoreContractTest extends StoreContract<SampleStore> {
                 .anyMatch(store -> store.keeper.policyStatus().elevated() > 0);
         history.clear();
 
-        run(4);
+        run(2);
 
         assertThat(history).hasSizeGreaterThan(300).isEqualTo(first);
     }

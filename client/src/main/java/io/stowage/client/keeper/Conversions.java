@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *  WAITING    takes a concurrency slot and requests space, if the step needs them
  *  REQUESTED  waits for the server to grant the space
  *  RESERVED   calls the application to convert the data
- *  RUNNING    waits for the result, saves the new layout and queues replaced segments for deletion
+ *  RUNNING    waits for the result and its listings, saves the new layout and queues replaced segments for deletion
  * </pre>
  *
  * If a step fails, the slot and the space are released, and any new segments are queued for deletion. The ledger counts
@@ -453,7 +453,7 @@ final class Conversions {
                         ApplicationCall.CONVERT,
                         job.extent,
                         "convert extent " + job.extent + " on chunks " + job.destinations,
-                        () -> components.guard().convert(overwrite, conversion),
+                        () -> components.destinations().convert(overwrite, conversion),
                         generation -> {
                             try {
                                 store(protocol, job, generation);
@@ -466,6 +466,9 @@ final class Conversions {
     }
 
     private boolean resize(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
+        if (replicaCounts.awaitsListings(job, extent)) {
+            return false;
+        }
         final Extent after = replicaCounts.resize(protocol, job, extent);
         if (after == null) {
             return end(protocol, job, false);

@@ -116,6 +116,11 @@ final class CopyProgress {
         });
     }
 
+    /** Returns whether the application has written during a copy without steps, so that the keeper cannot pause it. */
+    boolean mirrorsWrites(final Extent now) {
+        return plan.get() == null && now.generation() != extent.generation();
+    }
+
     void onStarted(final boolean isWriteOpen) {
         beganDuringWrite = isWriteOpen;
     }

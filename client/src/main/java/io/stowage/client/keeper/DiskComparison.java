@@ -160,6 +160,7 @@ final class DiskComparison {
             return accounting.extent(id);
         } catch (final TableUnavailableException ignored) {
             isComplete = false;
+            listings.markUnconfirmed(id, chunk.id());
             return null;
         }
     }

@@ -21,7 +21,7 @@ final class DiskComparisons {
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** After this time, copies do not wait for an outstanding listing. */
-    private static final long UNRESPONSIVE_NS = TimeUnit.SECONDS.toNanos(30);
+    static final long UNRESPONSIVE_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** After this time, an outstanding listing is requested again. */
     private static final long GIVE_UP_NS = TimeUnit.MINUTES.toNanos(15);
@@ -31,6 +31,9 @@ final class DiskComparisons {
 
     /** The delay before a suspect disk is compared. It merges bursts of errors: a dead disk fails every write. */
     private static final long SUSPECT_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The pause between a disk's comparisons that confirm copies. A drain would otherwise list its destinations nonstop. */
+    private static final long CONFIRMATION_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long AFTER_FAILURE_NS = TimeUnit.SECONDS.toNanos(3);
 
@@ -57,6 +60,9 @@ final class DiskComparisons {
     /** The incarnation of each live chunk at its last change. */
     private final Map<Integer, Long> incarnations = new HashMap<>();
 
+    /** When the pause after each live chunk's last comparison ends. */
+    private final Map<Integer, Long> pausedUntilNs = new HashMap<>();
+
     DiskComparisons(final KeeperComponents components, final Repairs repairs) {
         this.repairs = repairs;
         this.components = components;
@@ -82,6 +88,7 @@ final class DiskComparisons {
         }
         if (before == null || !before.equals(incarnations.get(chunk))) {
             running.remove(chunk);
+            pausedUntilNs.remove(chunk);
             listings.invalidate(chunk);
         }
     }
@@ -95,13 +102,17 @@ final class DiskComparisons {
         return listings.neverListed().stream().allMatch(listings::isUnresponsive);
     }
 
+    private void request(final int chunk, final long atNs) {
+        // A request that a running listing does not satisfy is repeated.
+        if (!listings.isUnresponsive(chunk) && !running.containsKey(chunk)) {
+            due.add(chunk, atNs);
+        }
+    }
+
     private int startDue(final long nowNs) {
-        listings.drainRequests(chunk -> {
-            // A request that a running listing does not satisfy is repeated.
-            if (!listings.isUnresponsive(chunk) && !running.containsKey(chunk)) {
-                due.add(chunk, nowNs);
-            }
-        });
+        listings.drainRequests(chunk -> request(chunk, nowNs));
+        listings.drainConfirmationRequests(chunk ->
+                request(chunk, nowNs + Math.max(0, pausedUntilNs.getOrDefault(chunk, nowNs) - nowNs)));
         int limit = components.guard().lease().isStarted() ? MAX_CONCURRENT : MAX_CONCURRENT_AT_STARTUP;
         for (final DiskComparison each : running.values()) {
             limit += each.waitedNs(nowNs) >= SLOW_NS ? 1 : 0;
@@ -146,6 +157,7 @@ final class DiskComparisons {
     private void end(final int chunk, final DiskComparison result, final long nowNs) {
         listings.onListed(chunk, result.began(), result.isComplete());
         listings.setUnresponsive(chunk, false);
+        pausedUntilNs.put(chunk, nowNs + CONFIRMATION_PAUSE_NS);
         if (result.isComplete() && !result.contradictsTable() && unchangedSinceStart.contains(chunk)) {
             listings.setVerified(chunk, true);
         }

@@ -27,6 +27,7 @@ public interface Disks {
 
     /**
      * Lists this extent manager's segments on a disk. Fail if the daemon at the chunk's address is a different chunk.
+     * The result must include every copy that completed before this call, so do not answer from an older listing.
      *
      * @param chunk the chunk to query.
      * @return all segments of this extent manager on the disk, including those written under other chunk ids, and none
@@ -76,7 +77,8 @@ public interface Disks {
     }
 
     /**
-     * Makes a daemon reject all earlier keepers of this extent manager. With fencing, it precedes each listing.
+     * Makes a daemon reject all earlier keepers of this extent manager. With fencing, it precedes each comparison of its
+     * disk with the table.
      *
      * @param chunk the chunk to fence.
      * @param epoch the argument for its {@link SegmentFence#raise}.

@@ -109,6 +109,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     private int pollComponents(final ExtentProtocol protocol, final long nowNs) {
         allocations.saveGranted();
+        components.destinations().poll(nowNs);
         int work = components.writes().poll(nowNs)
                 + calls.poll(nowNs)
                 + accounting.table().poll(nowNs)

@@ -17,6 +17,7 @@ record KeeperComponents(
         ReportRequests reports,
         WriteGate writes,
         SegmentGuard guard,
+        DestinationCheck destinations,
         HungDisks hung) {
     /** Stays below the server's limit for the excluded chunks of a request. */
     private static final int MAX_UNUSABLE = 64;
@@ -66,6 +67,7 @@ record KeeperComponents(
                 new ReportRequests(),
                 new WriteGate(guard),
                 guard,
+                new DestinationCheck(guard, disks, calls),
                 new HungDisks());
     }
 

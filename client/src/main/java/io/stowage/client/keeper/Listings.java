@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +31,12 @@ final class Listings {
         /** The extents that the table has as current here, each with the sequence of the listing that lacked it. */
         final Map<Long, Long> missing = new LinkedHashMap<>();
 
+        /**
+         * The extents whose segment here was copied after the last listing began, or was skipped by it. Each has the
+         * sequence after which a listing must begin to cover it.
+         */
+        final Map<Long, Long> unconfirmed = new HashMap<>();
+
         /** The sequence at which the last finished listing began; 0 if there is none since the daemon started. */
         long listedAt;
 
@@ -43,6 +50,7 @@ final class Listings {
     private final Set<Integer> neverListed = new TreeSet<>();
     private final Set<Integer> unresponsive = new TreeSet<>();
     private final Set<Integer> requests = new LinkedHashSet<>();
+    private final Set<Integer> confirmationRequests = new LinkedHashSet<>();
     private long sequence;
 
     /** The disks that have had a missing or unexplained segment. Periodic reports need not visit the others. */
@@ -82,10 +90,35 @@ final class Listings {
         requests.clear();
     }
 
+    /** Returns whether a listing has looked for the segment since it was copied. It may have found it missing. */
+    boolean isConfirmed(final long extent, final int chunk) {
+        final Disk disk = disks.get(chunk);
+        return disk == null || !disk.unconfirmed.containsKey(extent);
+    }
+
+    /** Returns whether the extent's segments on these chunks are all confirmed. Requests listings for the others. */
+    boolean awaitConfirmation(final long extent, final List<Integer> holders) {
+        final List<Integer> awaited =
+                holders.stream().filter(chunk -> !isConfirmed(extent, chunk)).toList();
+        confirmationRequests.addAll(awaited);
+        return awaited.isEmpty();
+    }
+
+    /** Passes on each chunk with a segment whose confirmation is awaited. */
+    void drainConfirmationRequests(final Consumer<Integer> scheduler) {
+        confirmationRequests.forEach(scheduler);
+        confirmationRequests.clear();
+    }
+
+    void markUnconfirmed(final long extent, final int chunk) {
+        disk(chunk).unconfirmed.put(extent, sequence());
+    }
+
     /** Ends a listing. If every segment was checked, whatever it did not find again is forgotten. */
     void onListed(final int chunk, final long began, final boolean isComplete) {
         final Disk disk = disk(chunk);
         disk.listedAt = began;
+        disk.unconfirmed.values().removeIf(since -> since < began);
         neverListed.remove(chunk);
         if (isComplete) {
             disk.missing.values().removeIf(seen -> seen < began);
@@ -244,6 +277,7 @@ final class Listings {
                     .filter(segment -> !segment.isCurrentIn(before) || after.generation() < before.generation())
                     .forEach(segment -> {
                         disk(segment.chunk()).missing.remove(segment.extent());
+                        markUnconfirmed(segment.extent(), segment.chunk());
                         onReplaced(segment);
                     });
         }

@@ -480,7 +480,7 @@ final class Repairs implements MovableSegments {
                 ApplicationCall.COPY,
                 reposition.destination(),
                 "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
-                () -> components.guard().copy(overwrite, copy),
+                () -> components.destinations().copy(overwrite, copy),
                 generation -> store(protocol, job, reposition, copy, generation),
                 () -> fail(protocol, job, reposition, copy));
         return true;

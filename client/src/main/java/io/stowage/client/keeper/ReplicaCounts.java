@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.SegmentGuard.Verdict;
 import io.stowage.client.space.ExtentProtocol;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -8,13 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds or drops one replica in the table, for {@link Conversions}. Repairs and orphan collection do the rest. */
 record ReplicaCounts(KeeperComponents components, ConversionSpread spread) {
+    boolean awaitsListings(final ConversionJob job, final Extent extent) {
+        return job.plan.step() == ConversionPlan.Step.DROP_REPLICA
+                && components.guard().judgeDrop(extent, job.since) == Verdict.WAIT;
+    }
+
     /** Returns the extent with the job's replica count, or null if it cannot spare a replica now. */
     @Nullable
     Extent resize(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
         final List<Segment> segments = new ArrayList<>(extent.segments());
         if (job.plan.step() == ConversionPlan.Step.ADD_REPLICA) {
             segments.add(new Segment(job.destinations.getFirst(), true));
-        } else if (mayDrop(protocol, extent)) {
+        } else if (mayDrop(protocol, job, extent)) {
             segments.remove(extent.indexOf(spread.surplus(extent, components.policy(extent))));
         } else {
             return null;
@@ -23,10 +29,10 @@ record ReplicaCounts(KeeperComponents components, ConversionSpread spread) {
     }
 
     /** A node may have been cleared to stop on the basis of the replica that would go. */
-    private boolean mayDrop(final ExtentProtocol protocol, final Extent extent) {
+    private boolean mayDrop(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
         return components.chunks().isCurrent(protocol)
                 && !components.writes().isWriting(extent.id())
-                && components.guard().mayDropReplica(extent)
+                && components.guard().judgeDrop(extent, job.since) == Verdict.ALLOWED
                 && extent.currentChunks().stream().noneMatch(protocol::isInMaintenance);
     }
 

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A segment is kept if it is newer than what replaces it, or if the disks contradict the table.
  *   <li>An overwrite needs fresh listings that show its sources. The other segments must have redundancy, unless the
  *       replacement is atomic or has no other destination.
- *   <li>A deletion needs a record that the extent was deleted, or all of the extent's segments on verified disks.
+ *   <li>A deletion needs a record that the extent was deleted, or all of the extent's segments on verified disks. A
+ *       segment that the keeper has written counts only once a later listing has shown it.
+ *   <li>The table gives up a readable segment only if listings show that the extent stays readable.
  *   <li>An id that is on a disk is not allocated, and the last readable copy is not marked stale.
  * </ol>
  */
@@ -89,6 +91,7 @@ record SegmentGuard(
         }
         final boolean isReady = awaited.isEmpty()
                 && (replaced.isEmpty() || proof.isRecorded(extent.id()))
+                && (replaced.isEmpty() || listings.awaitConfirmation(extent.id(), overwrite.sources()))
                 && (extent.kind().dataShards() == 0 || siblings.isSettled(extent));
         return isReady && lease.isHeld() ? Verdict.ALLOWED : Verdict.WAIT;
     }
@@ -186,12 +189,14 @@ record SegmentGuard(
                 || listings.straysAt(segment).stream().anyMatch(stray -> isUnexplained(stray, extent))) {
             return Verdict.REFUSED;
         }
+        // This comes first, so that the disks are listed while the server records the change.
+        final boolean isReplaced = extent == null
+                || (listings.awaitListing(segment.chunk(), 0) && isIntact(extent, segment, lostBeforeMove));
         final boolean isReady = proof.isRecorded(segment.extent())
                 // What looks like a leftover may be a successor's new copy.
                 && listings.straysAt(segment).stream()
                         .allMatch(stray -> stray.foundAtNs == null || lease.isConfirmedSince(stray.foundAtNs))
-                && (extent == null
-                        || (listings.awaitListing(segment.chunk(), 0) && isIntact(extent, segment, lostBeforeMove)));
+                && isReplaced;
         return isReady && lease.isHeld() ? Verdict.ALLOWED : Verdict.WAIT;
     }
 
@@ -206,15 +211,19 @@ record SegmentGuard(
                 : hasData(stray) && (isNewer(stray, extent) || isLost(extent));
     }
 
-    /** Returns whether listings that began after the leftover was found show all of the extent's segments. */
+    /** Returns whether listings show all of the extent's segments, and began after those were written and the leftover was found. */
     private boolean isIntact(final Extent extent, final DiskSegment leftover, final Set<Integer> ignoredChunks) {
         final long since = listings.straysAt(leftover).stream()
                 .mapToLong(stray -> stray.foundAt)
                 .max()
                 .orElse(0);
+        final List<Segment> required = extent.segments().stream()
+                .filter(each -> !ignoredChunks.contains(each.chunk()) || chunks.isAlive(each.chunk()))
+                .toList();
         return siblings.isSettled(extent)
-                && extent.segments().stream()
-                        .filter(each -> !ignoredChunks.contains(each.chunk()))
+                && listings.awaitConfirmation(
+                        extent.id(), required.stream().map(Segment::chunk).toList())
+                && required.stream()
                         .allMatch(each -> !each.isStale()
                                 && chunks.isAlive(each.chunk())
                                 && listings.isVerified(each.chunk())
@@ -231,10 +240,33 @@ record SegmentGuard(
         return listings.strays(id).isEmpty();
     }
 
-    boolean mayDropReplica(final Extent extent) {
-        return !doubts.isSuspect()
-                && siblings.isSettled(extent)
-                && extent.currentChunks().stream().allMatch(listings::isVerified);
+    /** Judges the removal of a replica from the table. It needs listings of all replicas that began after {@code since}. */
+    Verdict judgeDrop(final Extent extent, final long since) {
+        final List<Integer> replicas = extent.currentChunks();
+        if (doubts.isSuspect()
+                || !siblings.isSettled(extent)
+                || !replicas.stream().allMatch(listings::isVerified)
+                || replicas.stream().anyMatch(listings::isUnresponsive)) {
+            return Verdict.REFUSED;
+        }
+        boolean isListed = listings.awaitConfirmation(extent.id(), replicas);
+        for (final int chunk : replicas) {
+            isListed &= listings.awaitListing(chunk, since);
+        }
+        return isListed ? Verdict.ALLOWED : Verdict.WAIT;
+    }
+
+    /**
+     * Returns whether a copy may replace a chunk's segment in the table before the copy is listed: that segment is stale,
+     * missing or lost, or the other confirmed segments have redundancy.
+     */
+    boolean canSpare(final Extent extent, final int chunk) {
+        final long others = sources(extent).stream()
+                .filter(other -> other != chunk && listings.isConfirmed(extent.id(), other))
+                .count();
+        return !listings.present(extent).contains(chunk)
+                || chunks.isLost(chunk)
+                || others > extent.kind().needed();
     }
 
     /** Returns whether enough other segments remain that are at least as available as this one and, unless it is missing a write, as new. */

@@ -70,6 +70,8 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
 
     final Map<Long, Conversion> conversions = new TreeMap<>();
 
+    private final Map<Long, List<Chunk>> lastDestinations = new TreeMap<>();
+    private final Map<Integer, Integer> runningListings = new TreeMap<>();
     private final World world;
     private final ExtentApplication application;
     private final SimulatedKeeper keeper;
@@ -191,6 +193,7 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
                 Call.COPY,
                 () -> keeper.delay(copyDelayMs).thenCompose(_ -> keeper.disks().copy(copy)));
         copies.put(copy.extent().id(), copy);
+        lastDestinations.put(copy.extent().id(), List.of(copy.destination()));
         return result.whenComplete((_, _) -> copies.remove(copy.extent().id()));
     }
 
@@ -199,13 +202,23 @@ final class ApplicationCalls implements ExtentTable, TieredDisks {
         final CompletableFuture<Long> result =
                 start(Call.CONVERT, () -> keeper.disks().convert(conversion));
         conversions.put(conversion.extent().id(), conversion);
+        lastDestinations.put(conversion.extent().id(), conversion.destinations());
         return result.whenComplete(
                 (_, _) -> conversions.remove(conversion.extent().id()));
     }
 
     @Override
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
-        return start(Call.LIST, () -> keeper.disks().list(chunk, tier));
+        final CompletableFuture<List<StoredSegment>> result =
+                start(Call.LIST, () -> keeper.disks().list(chunk, tier));
+        runningListings.merge(chunk.id(), 1, Integer::sum);
+        return result.whenComplete((_, _) -> runningListings.merge(chunk.id(), -1, Integer::sum));
+    }
+
+    /** Returns whether a destination of the extent's last copy or conversion is being listed. */
+    boolean isListingDestination(final long extent) {
+        return lastDestinations.getOrDefault(extent, List.of()).stream()
+                .anyMatch(chunk -> runningListings.getOrDefault(chunk.id(), 0) > 0);
     }
 
     @Override

@@ -27,7 +27,7 @@ final class RepairInvariant {
 
     /**
      * Checks that the {@code ExtentKeeper} blocks writes to an extent only while copying a segment, while changing its
-     * tier or layout, or shortly after a failed application call.
+     * tier or layout, while listing the new segments, or shortly after a failed application call.
      */
     void check() {
         for (final ExtentApplication em : ems) {
@@ -35,6 +35,7 @@ final class RepairInvariant {
                 if (em.keeper.isCopying(extent.id())
                         && !em.calls().copies.containsKey(extent.id())
                         && !em.calls().conversions.containsKey(extent.id())
+                        && !em.calls().isListingDestination(extent.id())
                         && !em.calls().mayBeInDoubt()) {
                     throw new InvariantBroken(
                             "S19", "extent manager " + em.id + " copies nothing, but blocks writes to " + extent);

@@ -39,6 +39,11 @@ public class MemoryDisks implements Disks {
         public boolean reportsFailure;
         public long bytes = 200L << 20;
 
+        /** Whether the daemon acknowledges the segments of copies and conversions without storing them. */
+        public boolean dropsCopies;
+
+        public boolean ignoresListings;
+
         /** The size of the PERFORMANCE tier, or 0 if the disk has none. */
         public long fastBytes;
 
@@ -122,6 +127,10 @@ public class MemoryDisks implements Disks {
 
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
         listings++;
+        final Disk disk = all.get(chunk.port());
+        if (disk != null && disk.ignoresListings) {
+            return new CompletableFuture<>();
+        }
         return later(() -> reach(chunk).files(tier).entrySet().stream()
                 .map(file -> new StoredSegment(file.getKey().extent, file.getKey().chunk, file.getValue()))
                 .toList());
@@ -156,7 +165,9 @@ public class MemoryDisks implements Disks {
             if (destination.refusesWrites || generation < extent.generation()) {
                 throw new IllegalStateException("I/O error");
             }
-            destination.put(tier, extent.id(), generation);
+            if (!destination.dropsCopies) {
+                destination.put(tier, extent.id(), generation);
+            }
             return generation;
         });
     }

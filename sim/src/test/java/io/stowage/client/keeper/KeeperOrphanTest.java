@@ -139,8 +139,8 @@ class KeeperOrphanTest {
         // The deletion that timed out takes effect.
         disks.of(1).files.clear();
         deletesFail = false;
-        store.runFor(30_000);
+        store.await("the source is deleted", disks.of(2).files::isEmpty);
 
-        assertThat(disks.of(2).files).hasSize(1);
+        assertThat(disks.of(1).generation(store.extent(ID))).isEqualTo(1);
     }
 }

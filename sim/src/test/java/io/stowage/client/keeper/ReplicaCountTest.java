@@ -108,9 +108,10 @@ class ReplicaCountTest extends StoreFixture {
     @Test
     void shouldKeepADroppedReplicaIfTheOtherHasVanishedUnnoticed() {
         final List<Disk> replicas = writeOne(TWO);
-        replicas.getFirst().files.clear();
 
         want(ExtentPolicy.of(TWO.withSegments(1)).attachedTo(replicas.getFirst().chunk));
+        store.await("it is dropped", () -> store.extent(1).segments().size() == 1);
+        replicas.getFirst().files.clear();
         store.runFor(2 * Store.COMPARE_MS);
 
         assertThat(generation(replicas.getLast())).isEqualTo(1);
