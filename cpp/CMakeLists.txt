@@ -19,6 +19,7 @@ add_library(
   src/lookup.cpp
   src/path_watch.cpp
   src/secrets_file.cpp
+  src/segment_fence.cpp
   src/session.cpp
   src/sha256.cpp
   src/uuid.cpp)
@@ -40,11 +41,13 @@ if(OpenSSL_FOUND)
     src/extent/copies.cpp
     src/extent/core_requests.cpp
     src/extent/core_session.cpp
+    src/extent/core_table.cpp
     src/extent/extent_protocol.cpp
     src/extent/ledger.cpp
     src/extent/move_picker.cpp
     src/extent/outbox.cpp
     src/extent/quotas.cpp
+    src/extent/refusals.cpp
     src/extent/replies.cpp
     src/extent/reports.cpp
     src/extent/reposition_queue.cpp
@@ -56,6 +59,9 @@ if(OpenSSL_FOUND)
     src/extent/spread/spread_census.cpp
     src/extent/spread/spread_monitor.cpp
     src/extent/spread/spread_publisher.cpp
+    src/extent/table/disk_checker.cpp
+    src/extent/table/findings_publisher.cpp
+    src/extent/table/table_proof.cpp
     src/tls/extent_manager_client.cpp)
   include(cmake/Tls.cmake)
   add_library(Stowage::extent_manager ALIAS stowage_extent_manager)
@@ -114,8 +120,9 @@ if(BUILD_TESTING)
     test/fake_server.cpp
     test/path_watch_test.cpp
     test/secrets_file_test.cpp
+    test/segment_fence_test.cpp
     test/sha256_test.cpp)
-  target_link_libraries(stowage_test PRIVATE stowage ${CMAKE_DL_LIBS})
+  target_link_libraries(stowage_test PRIVATE stowage Threads::Threads ${CMAKE_DL_LIBS})
 
   # The Java tests compare the puppets with their SDK.
   add_executable(chunk_puppet test/chunk_puppet.cpp)
@@ -123,8 +130,8 @@ if(BUILD_TESTING)
   target_compile_options(chunk_puppet PRIVATE ${strict})
 
   if(OpenSSL_FOUND)
-    add_stowage_test(extent_manager_test test/extent_index_test.cpp test/extent_manager_client_test.cpp test/fake_names.cpp
-                     test/fake_tls_server.cpp)
+    add_stowage_test(extent_manager_test test/disk_checks_test.cpp test/extent_index_test.cpp test/extent_manager_client_test.cpp
+                     test/fake_names.cpp test/fake_tls_server.cpp test/table_proof_test.cpp)
     target_link_libraries(extent_manager_test PRIVATE stowage_extent_manager OpenSSL::SSL ${CMAKE_DL_LIBS})
 
     include(cmake/TlsTests.cmake OPTIONAL)

@@ -1,4 +1,5 @@
 #include "descriptor.hpp"
+#include "file_io.hpp"
 #include "uuid.hpp"
 
 #include <stowage/chunk_identity.hpp>
@@ -12,31 +13,11 @@
 #include <limits>
 #include <map>
 #include <stdexcept>
-#include <system_error>
 
 namespace stowage {
 namespace {
 
 constexpr std::size_t kMaxIdentityBytes = 4'096;
-
-void requireIo(bool hasSucceeded, const char *action, const std::string &path) {
-    if (!hasSucceeded) {
-        const int error = errno;
-        throw std::system_error(error, std::generic_category(), std::string("cannot ") + action + " " + path);
-    }
-}
-
-/// Repeats read() or write() until all bytes are transferred or the file ends, and returns their number.
-template <typename Transfer>
-std::size_t transferAll(std::string &bytes, Transfer transfer, const char *action, const std::string &path) {
-    std::size_t done = 0;
-    for (ssize_t count = 1; count != 0 && done < bytes.size();) {
-        count = transfer(&bytes[done], bytes.size() - done);
-        requireIo(count >= 0 || errno == EINTR, action, path);
-        done += count > 0 ? static_cast<std::size_t>(count) : 0;
-    }
-    return done;
-}
 
 /// The part of Java's properties format that such a file needs, also after it was saved by an editor.
 std::map<std::string, std::string> propertiesOf(std::string text) {

@@ -1,8 +1,11 @@
 #pragma once
 
 #include <stowage/chunk_listing.hpp>
+#include <stowage/disk_check.hpp>
 #include <stowage/extent_index.hpp>
+#include <stowage/fencing_token.hpp>
 #include <stowage/space.hpp>
+#include <stowage/table_identity.hpp>
 
 #include <limits>
 
@@ -53,7 +56,7 @@ public:
         std::function<void()> onReady;
         /// The server does not take this extent manager now, as without a capability. It is asked again by itself.
         std::function<void(const Refusal &)> onNotTaken;
-        /// Refused for good: a newer incarnation is known, another cluster, a wrong secret. Nothing is sent any more.
+        /// Refused for good: a newer incarnation is known, another cluster, a wrong secret or table. Nothing is sent any more.
         std::function<void(const Refusal &)> onStopped;
 
         // Each reserve() and giveBack() ends in exactly one of these four.
@@ -133,6 +136,50 @@ public:
     /// A copy that still runs keeps its space and its slots.
     void preloadReposition(std::int64_t number, const Segment &destination);
     void preloadCommands(CommandKind::Value kind, std::uint32_t chunk, std::uint16_t commands);
+
+    // Protection against a wrong table and a replaced manager; see docs/coding/cpp-tables.md.
+
+    /// Has the server check that this is the extent manager's newest table. An outdated, foreign or wrongly empty one ends in
+    /// onStopped, and changes nothing. Call it once before the first poll, with the identity that the table has stored, or {}.
+    ///
+    /// poll() calls `save` after the table was accepted, and up to five times a second while it changes. It must make the identity
+    /// and all earlier changes durable, in the same store as the extents. If it returns false, it is called again later.
+    void proveTable(const TableIdentity &stored, std::function<bool(const TableIdentity &)> save);
+
+    /// Announces a change that the table has stored, and returns its number for isRecorded(). The client notices accepted, moved
+    /// and removed segments by itself. Needs proveTable().
+    std::int64_t tableChanged();
+
+    /// Whether the server, if it checks tables at all, would refuse a copy of the table that lacks this change. Wait for this
+    /// before you delete or overwrite a segment because of the change. Change 0 is the start of this process. Needs proveTable().
+    [[nodiscard]] bool isRecorded(std::int64_t change) const;
+
+    /// Whether the server recognised the table as the newest. False before onReady, if the server had no record, and if an
+    /// operator accepted the table.
+    [[nodiscard]] bool isTableProven() const;
+
+    /// Has each reachable disk compared with the table: at the start, when its daemon has restarted or come back, and periodically.
+    /// Unexplained segments block their chunk's removal and its node's stop checks. Their count replaces the `unknown` of
+    /// diskFindings(). Call it once before the first poll.
+    ///
+    /// With proveTable() and an empty table, the chunks are listed and the disks checked before onReady.
+    void checkDisks(DiskChecks checks);
+
+    /// Ends a check. An impossible epoch (2^62 or more) makes it fail. Throws std::logic_error if the chunk has no running check.
+    void diskChecked(std::uint32_t chunk, const DiskCheckResult &result);
+
+    /// Ends a check that could not list the whole disk. Never report a disk that is unreachable or not mounted as empty.
+    void diskCheckFailed(std::uint32_t chunk);
+
+    /// Whether the disk's last check succeeded, and its daemon has stayed up since. Use it as the `isVerified` of reportSpread().
+    [[nodiscard]] bool isDiskChecked(std::uint32_t chunk) const;
+
+    /// Whether the table is accepted, and the first checks have ended or taken DiskChecks::startupWait. Start your I/O then.
+    [[nodiscard]] bool hasCheckedDisks() const;
+
+    /// Returns a new token for a request to a storage daemon. There is none until the start is recorded, while a disk is known to
+    /// have a higher epoch, and after the client has stopped. Needs proveTable().
+    [[nodiscard]] std::optional<FencingToken> fencingToken();
 
     // Space
 

@@ -5,6 +5,9 @@
 #include "pool_mode_listing.hpp"
 #include "quotas.hpp"
 #include "spread/spread_publisher.hpp"
+#include "table/disk_checker.hpp"
+#include "table/fencing.hpp"
+#include "table/findings_publisher.hpp"
 
 namespace stowage {
 
@@ -74,9 +77,17 @@ struct ExtentProtocol::Core {
     int expireRequests(Time sentBy);
     [[nodiscard]] bool isAnyBelow(std::int64_t version) const;
 
+    // core_table.cpp: the proof of the table, disk checks, fencing
+
+    int pollSurvey();
+    int pollTable();
+    void onTableReply(const reply::Verdict &answer);
+    void endDiskCheck(std::uint32_t chunk, const DiskCheckResult *result);
+
     const Context settings;
     Time now;
     State state = State::Disconnected;
+    bool wasPolled = false;
 
     Outbox outbox;
     Ledger ledger;
@@ -89,6 +100,10 @@ struct ExtentProtocol::Core {
     PoolModeListing poolModes{settings, outbox};
     std::optional<SpreadMonitor> monitor;  ///< Set by reportSpread().
     SpreadPublisher spread{settings, outbox, queue, picker};
+    TableProof proof{settings, outbox};
+    Fencing fencing;
+    std::optional<DiskChecker> disks;  ///< Set by checkDisks().
+    FindingsPublisher findingsPublisher{settings, outbox};
 
     std::map<std::int64_t, Request> inFlight;       ///< By correlation id, so the oldest is the first.
     std::map<std::int64_t, std::int64_t> deferred;  ///< Their versions.

@@ -65,6 +65,8 @@ Offer ExtentProtocol::Core::giveBack(const std::vector<Segment> &segments) {
     const Offer offer = send(Request::Kind::GiveBack, version, [&] { return outbox.giveBack(segments.data(), segments.size()); });
     if (!offer) {
         restore();
+    } else {
+        proof.onChanged();
     }
     return offer;
 }
@@ -115,6 +117,7 @@ void ExtentProtocol::Core::on(reply::Allocated &answer) {
         } else if (decision == Decision::Accept) {
             for (const Segment &segment : segments) {
                 ledger.change(segment, segmentsLike(segment, 1));
+                proof.onChanged();
             }
         }
     }
@@ -167,7 +170,7 @@ void ExtentProtocol::Core::endWithoutGrant(const reply::Verdict &verdict) {
     } else if (kind == Request::Kind::GiveBack && verdict.result == ResultCode::OK) {
         tell(settings.onGivenBack, verdict.request);
     } else {
-        tell(settings.onRefused, verdict.request, verdict.refusal());
+        tell(settings.onRefused, verdict.request, verdict.refusal(settings.id));
     }
 }
 

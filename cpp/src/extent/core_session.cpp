@@ -13,13 +13,18 @@ ExtentProtocol::Core::Core(Context context)
 }
 
 int ExtentProtocol::Core::step() {
+    wasPolled = true;
     int work = expireRequests(now - settings.requestTimeout);
     work += reports.expireDeltas(now);
     work += expireLease(now);
+    if (state == State::Connect && proof.needsSurvey()) {
+        return work + pollSurvey();
+    }
     if (state != State::Ready) {
         forgetChunks();
         return work + pollConnect();
     }
+    work += pollTable();
     work += pollHeartbeat();
     work += reports.sendDeltas(now);
     work += copies.poll(now);
@@ -44,6 +49,7 @@ void ExtentProtocol::Core::onDisconnected() {
     copies.onDisconnected();
     queue.onDisconnected();
     poolModes.onDisconnected();
+    proof.onDisconnected();
     forgetChunks();
     mustRaiseVersion |= expireRequests(Time::max()) > 0;
 }
@@ -74,7 +80,10 @@ int ExtentProtocol::Core::pollConnect() {
     if ((state != State::Connect && state != State::QueryVersions) || connectBackoff.isPausing(now)) {
         return 0;
     }
-    const Offer offer = state == State::Connect ? outbox.connect(settings.capabilities) : outbox.queryReservations();
+    if (state == State::Connect && !proof.prepareConnect(now)) {
+        return 0;
+    }
+    const Offer offer = state == State::Connect ? outbox.connect(settings.capabilities, proof.claim()) : outbox.queryReservations();
     if (!offer) {
         return 0;
     }
@@ -92,6 +101,8 @@ void ExtentProtocol::Core::on(const reply::Connected &answer) {
         return;
     }
     wasConnected = true;
+    proof.onConnected(answer);
+    findingsPublisher.restart();
     lastReportedVersion = answer.lastVersion;
     extentBytes = answer.extentBytes;
     thinBlockBytes = answer.thinBlockBytes;
@@ -129,11 +140,11 @@ void ExtentProtocol::Core::onConnectRefused(const reply::Verdict &verdict) {
         outbox.identity.incarnation = verdict.expected + 1;
         state = State::Connect;
     } else if (isFinal(verdict.result) || verdict.result == ResultCode::MALFORMED) {
-        stop(verdict.refusal());
+        stop(verdict.refusal(settings.id));
     } else {
         connectBackoff.onFailure(now);
         state = State::Connect;
-        tell(settings.onNotTaken, verdict.refusal());
+        tell(settings.onNotTaken, verdict.refusal(settings.id));
     }
 }
 
@@ -154,8 +165,12 @@ int ExtentProtocol::Core::pollHeartbeat() {
     const bool isDue = settings.heartbeatInterval.count() != 0 && (quotas.isUrgent() || isOver(settings.heartbeatInterval));
     const bool keepsSlots = leaseTime.count() != 0 && (copies.holdsSlots() || quotas.isAnyRunning()) &&
                             now - leaseRenewed >= leaseTime / 3 && isOver(leaseTime / 3);
-    if (heartbeat.mayStillCome(now, settings) || !(isDue || keepsSlots)) {
+    const bool confirmsEpoch = fencing.needsHeartbeat() && isOver(settings.retryDelay);
+    if (heartbeat.mayStillCome(now, settings) || !(isDue || keepsSlots || confirmsEpoch)) {
         return 0;
+    }
+    if (disks) {
+        findings.unknown = findingsPublisher.report().total;
     }
     const Missing &missing = queue.missing();
     const Offer offer = outbox.heartbeat({heldTopologyVersion, needsRecover || missing.slotsNeeded > 0,
@@ -168,6 +183,7 @@ int ExtentProtocol::Core::pollHeartbeat() {
     }
     quotas.onBeatSent();
     copies.onBeatSent();
+    fencing.onHeartbeatSent();
     heartbeat = {offer.request, now};
     lastBeat = now;
     return 1;
@@ -194,6 +210,7 @@ void ExtentProtocol::Core::on(const reply::Heartbeat &answer) {
     onStanding(answer.standing, sent);
     copies.onBeat(answer.standing.repositions);
     quotas.onBeatAnswered();
+    fencing.onHeartbeatAccepted();
     for (const reply::Allowance &quota : answer.quotas) {
         quotas.onAllowed(quota);
     }
@@ -223,6 +240,7 @@ void ExtentProtocol::Core::onMoves(const reply::Heartbeat &answer) {
 /// This clock cannot tell what happened before a restart, or while the machine was suspended: the server names what has expired.
 void ExtentProtocol::Core::onStanding(const reply::Standing &standing, Time sent) {
     renewLease(sent);
+    proof.onStanding(standing);
     leaseTime = standing.sessionTimeout;
     if (standing.expiredReposition && *standing.expiredReposition != expiredReposition) {
         expiredReposition = *standing.expiredReposition;
@@ -255,11 +273,16 @@ void ExtentProtocol::Core::on(const reply::Verdict &verdict) {
         onConnectRefused(verdict);
         return;
     }
+    if (proof.awaits(verdict.request)) {
+        onTableReply(verdict);
+        return;
+    }
     if (heartbeat.is(verdict.request)) {
         heartbeat = {};
     } else if (inFlight.count(verdict.request) != 0) {
         endWithoutGrant(verdict);
-    } else if (!copies.onReply(verdict) && !spread.onReply(verdict) && !reports.onReply(verdict, now)) {
+    } else if (!copies.onReply(verdict) && !spread.onReply(verdict) && !findingsPublisher.onReply(verdict) &&
+               !reports.onReply(verdict, now)) {
         // It comes too late.
         return;
     }
@@ -284,7 +307,7 @@ void ExtentProtocol::Core::onResult(const reply::Verdict &verdict) {
         reports.diverge();
         reports.want();
     } else if (result == ResultCode::FENCED || result == ResultCode::WRONG_CLUSTER) {
-        stop(verdict.refusal());
+        stop(verdict.refusal(settings.id));
     }
 }
 

@@ -31,6 +31,12 @@ void requireNotStarted(const Ledger &ledger) {
     }
 }
 
+void requireProof(const TableProof &proof) {
+    if (!proof.isEnabled()) {
+        throw std::logic_error("this call needs a table with an identity; call proveTable first");
+    }
+}
+
 void requireCount(const Segment &segment, std::int64_t count) {
     require(count > 0 && segment.bytes <= std::numeric_limits<std::int64_t>::max() / 2 / count,
             "a count of segments is positive, and their bytes fit into 62 bits");
@@ -45,6 +51,7 @@ void ExtentProtocol::preload(const Segment &segment, std::int64_t count) {
     requireNotStarted(core_->ledger);
     requireCount(segment, count);
     core_->ledger.change(segment, segmentsLike(segment, count));
+    core_->proof.onPreloaded(segment, count);
 }
 
 void ExtentProtocol::preloadReposition(std::int64_t number, const Segment &destination) {
@@ -57,6 +64,48 @@ void ExtentProtocol::preloadReposition(std::int64_t number, const Segment &desti
 void ExtentProtocol::preloadCommands(CommandKind::Value kind, std::uint32_t chunk, std::uint16_t commands) {
     requireNotStarted(core_->ledger);
     core_->quotas.preload(kind, chunk, commands);
+}
+
+void ExtentProtocol::proveTable(const TableIdentity &stored, std::function<bool(const TableIdentity &)> save) {
+    require(save != nullptr, "proveTable needs a function that saves the table's identity");
+    require(!stored.isAssigned() || (stored.sender != 0 && stored.id != 0 && table_version::changes(stored.version) > 0),
+            "the table's identity is damaged; store its sender, id and version unchanged");
+    if (core_->wasPolled || core_->proof.isEnabled()) {
+        throw std::logic_error("call proveTable once, before the first poll");
+    }
+    core_->proof.enable(stored, std::move(save));
+}
+
+std::int64_t ExtentProtocol::tableChanged() {
+    requireProof(core_->proof);
+    return core_->proof.onChanged();
+}
+
+bool ExtentProtocol::isRecorded(std::int64_t change) const {
+    requireProof(core_->proof);
+    return core_->proof.isRecorded(change);
+}
+
+bool ExtentProtocol::isTableProven() const { return core_->proof.isProven(); }
+
+void ExtentProtocol::checkDisks(DiskChecks checks) {
+    require(checks.start != nullptr, "checkDisks needs a function that starts the check of a disk");
+    require(std::min({checks.interval, checks.retryDelay, checks.startupWait}).count() > 0,
+            "interval, retryDelay and startupWait must be positive");
+    if (core_->wasPolled || core_->disks) {
+        throw std::logic_error("call checkDisks once, before the first poll");
+    }
+    core_->disks.emplace(std::move(checks), core_->listing);
+}
+
+void ExtentProtocol::diskChecked(std::uint32_t chunk, const DiskCheckResult &result) { core_->endDiskCheck(chunk, &result); }
+void ExtentProtocol::diskCheckFailed(std::uint32_t chunk) { core_->endDiskCheck(chunk, nullptr); }
+bool ExtentProtocol::isDiskChecked(std::uint32_t chunk) const { return core_->disks && core_->disks->isChecked(chunk); }
+bool ExtentProtocol::hasCheckedDisks() const { return core_->disks && core_->disks->hasStarted(); }
+
+std::optional<FencingToken> ExtentProtocol::fencingToken() {
+    requireProof(core_->proof);
+    return core_->fencing.isReady() && !isStopped() ? std::optional(core_->fencing.next()) : std::nullopt;
 }
 
 Offer ExtentProtocol::reserve(const std::vector<Allocation> &items) {
@@ -82,6 +131,7 @@ bool ExtentProtocol::commit(std::int64_t request, const Segment &segment) {
     }
     require(segment.version == found->second, "that segment was granted to another request");
     core_->ledger.change(segment, segmentsLike(segment, 1));
+    core_->proof.onChanged();
     return true;
 }
 
@@ -100,6 +150,7 @@ bool ExtentProtocol::settle(std::int64_t request) { return core_->deferred.erase
 void ExtentProtocol::remove(const Segment &segment, std::int64_t count) {
     requireCount(segment, count);
     core_->reports.change(Delta::Kind::Removed, segment, count);
+    core_->proof.onChanged();
 }
 
 Segment ExtentProtocol::makeThin(const Segment &segment, std::int64_t count) {
@@ -109,6 +160,7 @@ Segment ExtentProtocol::makeThin(const Segment &segment, std::int64_t count) {
     Segment thin = segment;
     thin.spaceClass.provision = Provision::THIN;
     core_->ledger.change(thin, segmentsLike(thin, count));
+    core_->proof.onChanged();
     return thin;
 }
 
@@ -147,6 +199,9 @@ void ExtentProtocol::tieringBacklog(std::uint32_t pool, std::uint64_t sinkBytes,
 void ExtentProtocol::endReposition(std::int64_t number, bool succeeded) {
     if (const std::uint64_t ticket = core_->copies.end(number, succeeded); ticket != 0) {
         core_->queue.end(ticket, succeeded);
+    }
+    if (succeeded) {
+        core_->proof.onChanged();
     }
 }
 

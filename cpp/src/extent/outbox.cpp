@@ -1,5 +1,6 @@
 #include "outbox.hpp"
 
+#include <stowage_codecs/CheckTable.h>
 #include <stowage_codecs/ChunksQuery.h>
 #include <stowage_codecs/ConnectEm.h>
 #include <stowage_codecs/EmHeartbeat.h>
@@ -8,6 +9,7 @@
 #include <stowage_codecs/LeaseOwnerQuery.h>
 #include <stowage_codecs/PoolsQuery.h>
 #include <stowage_codecs/RemoveExtents.h>
+#include <stowage_codecs/ReportFindings.h>
 #include <stowage_codecs/ReportSpaceBegin.h>
 #include <stowage_codecs/ReportSpaceEnd.h>
 #include <stowage_codecs/ReportSpaceRows.h>
@@ -78,6 +80,12 @@ void put(Group &group, const Row &row) {
         .rxBytes(field(row.holding.rxBytes));
 }
 
+template <typename Message>
+Message &put(Message &message, const TableClaim &table) {
+    const TableIdentity &identity = table.identity;
+    return message.tableState(table.state).tableSender(identity.sender).tableId(identity.id).tableVersion(identity.version);
+}
+
 void put(codecs::Survival &survival, const int (&extents)[4]) {
     survival.none(field(extents[0])).one(field(extents[1])).two(field(extents[2])).more(field(extents[3]));
 }
@@ -139,8 +147,36 @@ std::size_t Outbox::roomFor(std::size_t entryLength) const {
     return std::clamp<std::size_t>((length - kOverhead) / entryLength, 2, kMaxEntries);
 }
 
-Offer Outbox::connect(std::uint64_t capabilities) {
-    return send<codecs::ConnectEm>(0, [&](auto &message) { message.capabilities(capabilities); });
+Offer Outbox::connect(std::uint64_t capabilities, const TableClaim &table) {
+    return send<codecs::ConnectEm>(0, [&](auto &message) { put(message, table).capabilities(capabilities); });
+}
+
+Offer Outbox::checkTable(codecs::TableCheck::Value mode, const TableClaim &table) {
+    return send<codecs::CheckTable>(table.unlisted.size(), [&](auto &message) {
+        put(message, table).mode(mode).silentChunks(field(table.unlistedCount));
+        put(message.silentCount(field(table.unlisted.size())), table.unlisted);
+    });
+}
+
+Offer Outbox::reportFindings(const FindingsReport &report, std::uint32_t fromChunk, std::uint32_t toChunk) {
+    const std::map<std::uint32_t, std::uint32_t> page(report.unexplained.lower_bound(fromChunk),
+                                                      report.unexplained.upper_bound(toChunk));
+    return send<codecs::ReportFindings>(page.size() + 1 + report.examples.size(), [&](auto &message) {
+        message.listingDisks(flag(report.isListing)).unexplainedFrom(fromChunk).unexplainedTo(report.isListing ? 0 : toChunk);
+        auto &rows = message.unexplainedCount(field(page.size()));
+        for (const auto &[chunk, segments] : page) {
+            rows.next().chunk(chunk).segments(segments);
+        }
+        auto &findings = message.findingsCount(report.unlisted.empty() ? 0 : 1);
+        if (!report.unlisted.empty()) {
+            findings.next().kind(codecs::TroubleKind::DISKS_UNLISTED);
+            findings.affected(field(report.unlisted.size())).chunk(report.unlisted.front());
+        }
+        auto &examples = message.examplesCount(field(report.examples.size()));
+        for (const std::uint64_t extent : report.examples) {
+            examples.next().kind(codecs::TroubleKind::SEGMENTS_UNKNOWN).extent(field(extent));
+        }
+    });
 }
 
 Offer Outbox::queryReservations() {

@@ -4,6 +4,8 @@
 #include "frame_sink.hpp"
 #include "ledger.hpp"
 #include "spread/spread_report.hpp"
+#include "table/findings_report.hpp"
+#include "table/table_claim.hpp"
 
 namespace stowage {
 
@@ -68,7 +70,9 @@ public:
     /// The same of chunk ids.
     [[nodiscard]] std::size_t maxChunks() const { return roomFor(sizeof(std::uint32_t)); }
 
-    Offer connect(std::uint64_t capabilities);
+    Offer connect(std::uint64_t capabilities, const TableClaim &table);
+    Offer checkTable(codecs::TableCheck::Value mode, const TableClaim &table);
+    Offer reportFindings(const FindingsReport &report, std::uint32_t fromChunk, std::uint32_t toChunk);
     Offer queryReservations();
     Offer heartbeat(const Beat &beat);
     Offer reserve(std::int64_t version, const std::vector<Allocation> &items);

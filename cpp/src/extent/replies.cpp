@@ -55,7 +55,8 @@ Standing standingOf(Message &message) {
             unlessNull(message.repositions(), Message::repositionsNullValue()).value_or(0),
             std::chrono::milliseconds(timeoutMs.value_or(0)),
             timeoutMs ? std::optional(message.expiredReposition()) : std::nullopt,
-            message.enabledChunkCapabilitiesInActingVersion() ? std::optional(message.enabledChunkCapabilities()) : std::nullopt};
+            message.enabledChunkCapabilitiesInActingVersion() ? std::optional(message.enabledChunkCapabilities()) : std::nullopt,
+            message.checksTables() == kTrue};
 }
 
 template <typename Entry>
@@ -129,8 +130,10 @@ Any read(codecs::ModeChanged &message) {
 }
 
 Any read(codecs::ConnectEmReply &message) {
+    const bool checksTables = message.checksTables() == kTrue;
     return Connected{verdictOf(message), standingOf(message), message.lastVersion(), bytesOf(message.extentBytes()),
-                     bytesOf(message.thinBlockBytes()), message.enabledCapabilities()};
+                     bytesOf(message.thinBlockBytes()), message.enabledCapabilities(), checksTables ? message.tableId() : 0,
+                     checksTables ? message.tableVersion() : 0};
 }
 
 Any read(codecs::ReservationsReply &message) {
@@ -202,15 +205,6 @@ Any readOneOf(const Frame &frame) {
 }
 
 }  // namespace
-
-Refusal Verdict::refusal() const {
-    if (result == ResultCode::NULL_VALUE) {
-        return {result, reason, 0, 0, "no reply came"};
-    }
-    return {result, reason, expected, found,
-            std::string(ResultCode::c_str(result)) + " " + Reason::c_str(reason) + " (expected " + std::to_string(expected) +
-                ", found " + std::to_string(found) + ")"};
-}
 
 Any decode(const Frame &frame) {
     try {

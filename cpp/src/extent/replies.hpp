@@ -17,7 +17,7 @@ struct Verdict {
     std::int64_t expected = 0;
     std::int64_t found = 0;
 
-    [[nodiscard]] Refusal refusal() const;
+    [[nodiscard]] Refusal refusal(std::uint32_t em) const;
 };
 
 struct Topology {
@@ -33,6 +33,7 @@ struct Standing {
     std::chrono::milliseconds sessionTimeout;  ///< 0: slots are never taken back.
     std::optional<std::int64_t> expiredReposition;
     std::optional<std::uint64_t> chunkCapabilities;  ///< A server before 0.4 sends none.
+    bool checksTables;                               ///< From feature level 6 on.
 };
 
 struct Connected {
@@ -42,6 +43,10 @@ struct Connected {
     std::int64_t extentBytes;
     std::int64_t thinBlockBytes;
     std::uint64_t capabilities;
+
+    // The table that was recorded before this connection; 0 if none was.
+    std::int64_t tableId;
+    std::int64_t tableVersion;
 };
 
 struct Reservations {

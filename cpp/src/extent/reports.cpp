@@ -102,7 +102,7 @@ void Reports::endDelta(std::int64_t request, const reply::Verdict &verdict) {
         if (version == ledger_.baseVersion()) {
             diverge();
         }
-        tell(settings_.onReportFailed, verdict.refusal());
+        tell(settings_.onReportFailed, verdict.refusal(settings_.id));
     }
 }
 
@@ -207,7 +207,7 @@ void Reports::fail(const reply::Verdict &verdict, Time now) {
     if (verdict.result == ResultCode::STALE_VERSION) {
         raiseFloor(verdict.expected);
     }
-    tell(settings_.onReportFailed, verdict.refusal());
+    tell(settings_.onReportFailed, verdict.refusal(settings_.id));
 }
 
 }  // namespace stowage

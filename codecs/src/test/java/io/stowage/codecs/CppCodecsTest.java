@@ -49,6 +49,8 @@ class CppCodecsTest {
             "SessionKeepAlive",
             "ConnectEm",
             "ConnectEmReply",
+            "CheckTable",
+            "ReportFindings",
             "ReservationsQuery",
             "ReservationsReply",
             "EmHeartbeat",
