@@ -1,5 +1,6 @@
 package io.stowage.system.cpp;
 
+import static io.stowage.system.cpp.VolumesProcess.await;
 import static io.stowage.system.fixture.MemberFleet.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,9 +22,6 @@ import io.stowage.tools.Cli;
 import io.stowage.tools.Relay;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,8 +35,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -60,7 +56,6 @@ class CppExtentManagerIT {
     private static final int TLS_PORT_OFFSET = 6;
     private static final int CHUNKS = 5;
     private static final int REPLICAS = 3;
-    private static final long LIMIT_SECONDS = 180;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** The programs are built once for all tests. */
@@ -147,7 +142,8 @@ class CppExtentManagerIT {
         final Disks disks = new Disks("localhost:" + (port + 1), Path.of(data(), "secrets"));
         final Relay relay = keep(new Relay(port + 2));
         final Authority.Issued own = authority.client("extent-manager");
-        final Service service = new Service("localhost:" + relay.port(), authority.ca(), own.certificate(), own.key());
+        final VolumesProcess service =
+                startService("localhost:" + relay.port(), authority.ca(), own.certificate(), own.key());
 
         // when
         service.sendAndAwait("create first 20", "created first");
@@ -175,7 +171,7 @@ class CppExtentManagerIT {
 
         // when: the service restarts with a secret instead of its certificate, and connects by IP address
         service.close();
-        final Service next = new Service("127.0.0.1:" + (port + 2), authority.ca(), Path.of(data(), "secrets"));
+        final VolumesProcess next = startService("127.0.0.1:" + (port + 2), authority.ca(), Path.of(data(), "secrets"));
         next.sendAndAwait("delete first", "deleted first");
 
         // then
@@ -185,10 +181,10 @@ class CppExtentManagerIT {
         next.close();
         final Authority untrustedCa = new Authority(scratch.resolve("stranger"));
         final Authority.Issued foreign = untrustedCa.client("extent-manager");
-        new Service("localhost:" + (port + 2), untrustedCa.ca(), own.certificate(), own.key())
-                .await("the server's certificate is not trusted");
-        new Service("localhost:" + (port + 2), authority.ca(), foreign.certificate(), foreign.key())
-                .await("the server does not take this client's certificate");
+        startService("localhost:" + (port + 2), untrustedCa.ca(), own.certificate(), own.key())
+                .awaitOutput("the server's certificate is not trusted");
+        startService("localhost:" + (port + 2), authority.ca(), foreign.certificate(), foreign.key())
+                .awaitOutput("the server does not take this client's certificate");
     }
 
     @Test
@@ -213,9 +209,8 @@ class CppExtentManagerIT {
         assertThat(trial.output()).contains("session lost: ");
 
         // when: the volume is attached to a node that lacks some of its replicas; each node has the id of its chunk
-        final Map<String, Long> replicas = text(scratch.resolve("table"))
-                .lines()
-                .collect(Collectors.groupingBy(line -> line.split(" ", -1)[2], Collectors.counting()));
+        final Map<String, Long> replicas = VolumesProcess.rowsOf(scratch.resolve("table")).stream()
+                .collect(Collectors.groupingBy(row -> Integer.toString(row.chunk()), Collectors.counting()));
         final String node = Collections.min(replicas.keySet(), Comparator.comparing(replicas::get));
         assertThat(replicas.get(node)).isLessThan(ExtentManagerTrial.EXTENTS);
         input.writeBytes("attach disk " + node + "\n");
@@ -229,10 +224,9 @@ class CppExtentManagerIT {
                         == ExtentManagerTrial.EXTENTS);
 
         // and: the service answers stop checks for node sets whose safety can only be decided by counting extents
-        final List<String> firstExtentNodes = text(scratch.resolve("table"))
-                .lines()
+        final List<String> firstExtentNodes = VolumesProcess.rowsOf(scratch.resolve("table")).stream()
                 .limit(REPLICAS)
-                .map(line -> line.split(" ", -1)[2])
+                .map(row -> Integer.toString(row.chunk()))
                 .toList();
         awaitStopAnswer(trial, 1, firstExtentNodes, "NO");
         awaitStopAnswer(
@@ -268,7 +262,8 @@ class CppExtentManagerIT {
         final MemberFleet members = keep(cluster.init(root, MEMBERS).start(root, MEMBERS));
         final Path secrets = Path.of(data(), "member-0", "secrets");
         final Disks disks = new Disks(cluster.endpoints(MEMBERS, ClusterSpec.DATAGRAM_PORT_OFFSET), secrets);
-        final Service service = new Service(cluster.endpoints(MEMBERS, TLS_PORT_OFFSET), authority.ca(), secrets);
+        final VolumesProcess service =
+                startService(cluster.endpoints(MEMBERS, TLS_PORT_OFFSET), authority.ca(), secrets);
         service.sendAndAwait("create first 50", "created first");
         final int leader = Cli.run("cluster", "leader", "--json", "--dir", data())
                 .json()
@@ -279,12 +274,12 @@ class CppExtentManagerIT {
         for (int volume = 0; volume < 300; volume++) {
             service.send("create v" + volume + " 2");
         }
-        service.await("created v10\n");
+        service.awaitOutput("created v10\n");
         members.process(leader).suspend();
         service.send("delete first");
         service.send("create last 30");
         members.process(leader).kill();
-        service.await("created last");
+        service.awaitOutput("created last");
 
         // then
         assertThat(service.output()).contains("session lost: ");
@@ -300,8 +295,10 @@ class CppExtentManagerIT {
      * Asserts the number of extents in the service's table, and waits until the server's allocated bytes on each chunk
      * equal the table's.
      */
-    private void awaitMatchingTotals(final Service service, final int extents) {
-        assertThat(service.table().stream().map(row -> row[0] + " on " + row[2]).distinct())
+    private void awaitMatchingTotals(final VolumesProcess service, final int extents) {
+        assertThat(service.table().stream()
+                        .map(row -> row.extent() + " on " + row.chunk())
+                        .distinct())
                 .hasSize(extents * REPLICAS);
         await(
                 () -> allocatedByChunk().equals(service.bytesByChunk()),
@@ -343,20 +340,12 @@ class CppExtentManagerIT {
         return resource;
     }
 
-    private static void await(final BooleanSupplier condition, final Supplier<String> failureMessage) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - deadlineNs).as(failureMessage).isNegative();
-            LockSupport.parkNanos(PAUSE_NS);
-        }
-    }
-
-    private static String text(final Path file) {
-        try {
-            return Files.readString(file);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Starts the example volume service as extent manager 7. */
+    private VolumesProcess startService(final String server, final Path... files) throws IOException {
+        final Path table = scratch.resolve("table");
+        final Subprocess command = Subprocess.of(build.volumeService().toString(), server, "7", table.toString())
+                .arguments(Stream.of(files).map(Path::toString).toArray(String[]::new));
+        return keep(new VolumesProcess(command, table, scratch));
     }
 
     /** Simulated chunks, one per node, with a thread that sends their keepalives. */
@@ -406,55 +395,6 @@ class CppExtentManagerIT {
         public void close() {
             isClosed = true;
             await(() -> !thread.isAlive(), () -> "the chunks go on");
-        }
-    }
-
-    /** A process of the C++ example volume service, which runs as extent manager 7. */
-    private final class Service implements AutoCloseable {
-        private final Path table = scratch.resolve("table");
-        private final Path output = Files.createTempFile(scratch, "volumes", ".log");
-        private final Process process;
-
-        Service(final String server, final Path... files) throws IOException, InterruptedException {
-            final List<String> command =
-                    new ArrayList<>(List.of(build.volumeService().toString(), server, "7", table.toString()));
-            Stream.of(files).map(Path::toString).forEach(command::add);
-            process = Subprocess.of(command).outputTo(output).start();
-            keep(this);
-        }
-
-        void send(final String line) throws IOException {
-            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
-            process.getOutputStream().flush();
-        }
-
-        void sendAndAwait(final String line, final String answer) throws IOException {
-            send(line);
-            await(answer);
-        }
-
-        void await(final String words) {
-            CppExtentManagerIT.await(() -> output().contains(words) || !process.isAlive(), this::output);
-            assertThat(output()).contains(words);
-        }
-
-        String output() {
-            return text(output);
-        }
-
-        /** Returns the service's table, with a row for each segment: extent, volume, chunk, bytes. */
-        List<String[]> table() {
-            return text(table).lines().map(line -> line.split(" ", -1)).toList();
-        }
-
-        Map<Integer, Long> bytesByChunk() {
-            return table().stream()
-                    .collect(Collectors.toMap(row -> Integer.valueOf(row[2]), row -> Long.valueOf(row[3]), Long::sum));
-        }
-
-        @Override
-        public void close() {
-            process.destroyForcibly().onExit().join();
         }
     }
 }
