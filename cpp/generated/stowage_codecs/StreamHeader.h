@@ -110,6 +110,7 @@
 #include "Purpose.h"
 #include "VarStringEncoding.h"
 #include "Survival.h"
+#include "TableCheck.h"
 #include "Role.h"
 #include "DiskFault.h"
 #include "CommandHeader.h"
@@ -117,6 +118,7 @@
 #include "IpAddress.h"
 #include "MigrateStrategy.h"
 #include "ResultCode.h"
+#include "TroubleKind.h"
 #include "TableState.h"
 #include "MoveGoal.h"
 
