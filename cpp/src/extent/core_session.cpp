@@ -83,7 +83,8 @@ int ExtentProtocol::Core::pollConnect() {
     if (state == State::Connect && !proof.prepareConnect(now)) {
         return 0;
     }
-    const Offer offer = state == State::Connect ? outbox.connect(settings.capabilities, proof.claim()) : outbox.queryReservations();
+    const Offer offer = state == State::Connect ? outbox.connect(settings.capabilities, proof.claim(), wasConnected)
+                                                : outbox.queryReservations();
     if (!offer) {
         return 0;
     }

@@ -70,7 +70,7 @@ public:
     /// The same of chunk ids.
     [[nodiscard]] std::size_t maxChunks() const { return roomFor(sizeof(std::uint32_t)); }
 
-    Offer connect(std::uint64_t capabilities, const TableClaim &table);
+    Offer connect(std::uint64_t capabilities, const TableClaim &table, bool reconnects);
     Offer checkTable(codecs::TableCheck::Value mode, const TableClaim &table);
     Offer reportFindings(const FindingsReport &report, std::uint32_t fromChunk, std::uint32_t toChunk);
     Offer queryReservations();

@@ -255,6 +255,7 @@ final class EmConnector {
         identity.writeTo(connectEm.header(), correlationId);
         connectEm
                 .capabilities(settings.capabilities())
+                .reconnects(wasConnected ? BooleanType.TRUE : BooleanType.FALSE)
                 .tableState(table.state())
                 .tableSender(Integer.toUnsignedLong(table.sender()))
                 .tableId(table.id())
