@@ -25,6 +25,7 @@ public enum FaultKind {
     DNS,
     REFUSED_SENDS,
     UNANSWERED_ARP,
+    FLAPPING_LINK,
     SMALL_MTU,
     LOST_LARGE_PACKETS,
     CHANGED_ADDRESSES,

@@ -95,6 +95,8 @@ public final class Injector implements Runnable {
             case DNS -> failOverWithoutDns(leader);
             case REFUSED_SENDS -> refuseSends(target, choose("route withdrawn", List.of(true, false)));
             case UNANSWERED_ARP -> onEach(minority(target), machine -> network.unplug(machine.id()));
+            case FLAPPING_LINK ->
+                network.flap(service.affect(target).id(), choose("ms down, then up", List.of(500, 700, 1200)));
             case SMALL_MTU -> onEach(network.members(), network::lowerMtu);
             case LOST_LARGE_PACKETS ->
                 network.dropLargePackets(service.affect(target).id());

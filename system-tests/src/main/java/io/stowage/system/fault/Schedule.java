@@ -48,10 +48,12 @@ public final class Schedule {
                     LOST_LARGE_PACKETS,
                     FLIPPED_BIT,
                     GREEDY_CLIENT -> random.nextLong(5000, 8000);
-            case WIPED_VOTER, FOREIGN, SLOW_DISK, FULL_DISK, DNS -> random.nextLong(12_000, 25_000);
+            case WIPED_VOTER, FOREIGN, SLOW_DISK, FULL_DISK, DNS, FLAPPING_LINK -> random.nextLong(12_000, 25_000);
             // Covers durations below and above the election timeout (1 s) and the liveness timeout (10 s).
             default -> random.nextLong(500, 15_000);
         };
-        return new Fault(kind, delayMs, durationMs, random.nextBoolean() ? 0 : random.nextInt(1, 3), random.nextLong());
+        // A flapping link matters most on the leader, which may win one election after another.
+        final boolean isLeader = kind == FaultKind.FLAPPING_LINK ? random.nextInt(5) > 0 : random.nextBoolean();
+        return new Fault(kind, delayMs, durationMs, isLeader ? 0 : random.nextInt(1, 3), random.nextLong());
     }
 }

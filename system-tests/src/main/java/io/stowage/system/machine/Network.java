@@ -3,7 +3,9 @@ package io.stowage.system.machine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -111,6 +113,29 @@ public final class Network {
         ip(CLIENTS, "link set port" + member + " nomaster");
         flushNeighbours();
         return () -> ip(CLIENTS, "link set port" + member + " master switch");
+    }
+
+    /**
+     * Takes a member's link down and up, each for {@code phaseMs}, until the returned action is run. That action leaves
+     * the link up, and throws if a change has failed.
+     */
+    public Repair flap(final int member, final long phaseMs) {
+        final AtomicBoolean isLifted = new AtomicBoolean();
+        final CompletableFuture<Void> flapping = CompletableFuture.runAsync(
+                () -> {
+                    while (!isLifted.get()) {
+                        // Use the bridge's end, so that the member loses its carrier but keeps its routes.
+                        ip(CLIENTS, "link set port" + member + " down");
+                        Timeline.sleep(phaseMs);
+                        ip(CLIENTS, "link set port" + member + " up");
+                        Timeline.sleep(phaseMs);
+                    }
+                },
+                Thread.ofPlatform().name("flapping-link").daemon()::start);
+        return () -> {
+            isLifted.set(true);
+            flapping.join();
+        };
     }
 
     /** Gives a member the MTU of a narrow overlay network, and drops the fragments that reach it. */

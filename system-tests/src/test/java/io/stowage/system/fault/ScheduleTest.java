@@ -44,9 +44,20 @@ class ScheduleTest {
     }
 
     @Test
+    void shouldFlapMostlyTheLeadersLinkForSeveralElections() {
+        assertThat(rounds(6, EnumSet.of(FaultKind.parse("flapping-link")), 100).stream()
+                        .map(List::getFirst))
+                .allMatch(fault -> fault.durationMs() >= 12_000)
+                .filteredOn(fault -> fault.target() == 0)
+                .hasSizeBetween(70, 90);
+    }
+
+    @Test
     void shouldBeginTheShortRunOfCiWithTheRarestSituations() {
-        assertThat(rounds(2231643, EnumSet.complementOf(EnumSet.of(FaultKind.FOREIGN)), 4).stream()
-                        .map(round -> round.getFirst().kind()))
+        assertThat(
+                        rounds(2231643, EnumSet.complementOf(EnumSet.of(FaultKind.FOREIGN, FaultKind.FLAPPING_LINK)), 4)
+                                .stream()
+                                .map(round -> round.getFirst().kind()))
                 .containsExactly(
                         FaultKind.REFUSED_SENDS,
                         FaultKind.WIPED_VOTER,
