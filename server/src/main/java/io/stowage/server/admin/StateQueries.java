@@ -1,6 +1,10 @@
 package io.stowage.server.admin;
 
+import io.stowage.codecs.CommandHeaderDecoder;
+import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.StatusReplyEncoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.ReplySink;
 import java.util.Arrays;
@@ -88,10 +92,37 @@ public final class StateQueries {
             return 0;
         }
         try {
-            engine.onQuery(0, query, 0, queryLength, sink);
+            if (engine.isStarted()) {
+                engine.onQuery(0, query, 0, queryLength, sink);
+            } else {
+                answerBeforeFirstSession(engine);
+            }
         } finally {
             stage.set(ANSWERED);
         }
         return 1;
+    }
+
+    /**
+     * Answers from the empty tables of a new cluster. Its engine learns the cluster's UUID and the time only from the
+     * first session, so the host's values stand in for them.
+     */
+    private void answerBeforeFirstSession(final Engine engine) {
+        final int bodyOffset = MessageHeaderDecoder.ENCODED_LENGTH;
+        final CommandHeaderDecoder header = new CommandHeaderDecoder().wrap(query, bodyOffset);
+        final long clusterHigh = header.clusterHigh();
+        final long clusterLow = header.clusterLow();
+        new CommandHeaderEncoder()
+                .wrap(query, bodyOffset)
+                .clusterHigh(engine.clusterHigh())
+                .clusterLow(engine.clusterLow());
+        engine.onQuery(0, query, 0, queryLength, sink);
+        if (Engine.templateId(reply, 0, replyLength) == StatusReplyEncoder.TEMPLATE_ID) {
+            new StatusReplyEncoder()
+                    .wrap(reply, bodyOffset)
+                    .clusterHigh(clusterHigh)
+                    .clusterLow(clusterLow)
+                    .time(System.currentTimeMillis());
+        }
     }
 }

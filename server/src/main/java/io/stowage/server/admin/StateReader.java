@@ -43,8 +43,7 @@ final class StateReader {
 
     /**
      * Returns an interface for one round of engine queries, which caches each reply. Costly replies about pools may
-     * come from an earlier round. A query throws {@link StowageException} if the engine is too busy to answer or its
-     * cluster has not started.
+     * come from an earlier round. A query throws {@link StowageException} if the engine is too busy to answer.
      */
     BlockingQueries beginRead(final UUID cluster) {
         if (System.nanoTime() - nextPoolsNs >= 0) {

@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -42,8 +43,11 @@ class MemberMetricsTest {
             final ClusterMember member =
                     cluster.start(0, cluster.context(0).admin(new AdminSettings("127.0.0.1", 0, "1.2.3")));
             cluster.await(() -> get(member, "/readyz").equals("ready\n"), "the member is not ready");
+            final String beforeFirstClient = get(member, "/metrics");
+            assertThat(beforeFirstClient).contains("\nstowage_nodes 0.0\n", "\nstowage_finding{");
 
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
+                assertThat(findings(beforeFirstClient)).isEqualTo(findings(get(member, "/metrics")));
                 client.send(client.frames.registerNode("10.0.0.1", "n1"));
                 cluster.await(() -> get(member, "/metrics").contains("\nstowage_nodes 1.0\n"), "the node is not told");
             }
@@ -93,6 +97,12 @@ class MemberMetricsTest {
             assertThat(get(member, "/metrics"))
                     .contains("stowage_finding{code=\"SECRET_REFUSED\",level=\"warn\"} 0.0\n");
         }
+    }
+
+    private static List<String> findings(final String metrics) {
+        return metrics.lines()
+                .filter(line -> line.startsWith("stowage_finding{") && !line.endsWith(" 0.0"))
+                .toList();
     }
 
     private String get(final ClusterMember member, final String path) {
