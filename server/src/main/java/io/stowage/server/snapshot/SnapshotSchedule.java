@@ -5,6 +5,7 @@ import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.replay.ReplayProgress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -24,6 +25,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private static final String THREAD_NAME = "stowage-snapshot";
     private static final long CHECK_INTERVAL_MS = 200;
     private static final long EARLY_RETRY_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SURPLUS_CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long CLOSE_TIMEOUT_MS = 60_000;
 
     private final SnapshotStore store;
@@ -38,6 +40,9 @@ public final class SnapshotSchedule implements AutoCloseable {
     private long nextPosition;
     private boolean isExpiryDue = true;
     private long nextEarlyNs = System.nanoTime();
+    private long nextSurplusCheckNs = nextEarlyNs;
+    /** The snapshots that the last deletion of a surplus left. Damaged ones stay, and must not be read at every check. */
+    private List<SnapshotFile> retained = List.of();
 
     /** Publishes a snapshot, unless {@code progress} throws. */
     public interface Source {
@@ -84,6 +89,26 @@ public final class SnapshotSchedule implements AutoCloseable {
             snapshotAndPrune();
             nextEarlyNs = System.nanoTime() + (store.newestPosition() > before ? 0 : EARLY_RETRY_NS);
         }
+        pruneSurplus(System.nanoTime());
+    }
+
+    /**
+     * Applies the retention to snapshots that this schedule did not take. A member stores one whenever it starts from a
+     * cluster snapshot, and {@code stowage snapshot} adds others.
+     */
+    private void pruneSurplus(final long nowNs) {
+        if (nowNs - nextSurplusCheckNs < 0) {
+            return;
+        }
+        nextSurplusCheckNs = nowNs + SURPLUS_CHECK_INTERVAL_NS;
+        final List<SnapshotFile> found = store.list();
+        // Until a member has reached the newest snapshot, it may still set that aside and need an older one.
+        if (found.size() > settings.keep()
+                && !found.equals(retained)
+                && position.getAsLong() >= found.getFirst().position()) {
+            tryPrune();
+            retained = store.list().stream().filter(found::contains).toList();
+        }
     }
 
     private void onError(final Throwable error) {
@@ -119,6 +144,10 @@ public final class SnapshotSchedule implements AutoCloseable {
             errors.onError(e);
             return;
         }
+        tryPrune();
+    }
+
+    private void tryPrune() {
         try {
             prune();
         } catch (final RuntimeException | Error e) {
