@@ -1,5 +1,6 @@
 package io.stowage.client;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -150,7 +151,7 @@ final class Pem {
                     isDer(file)
                             ? file + " is binary, not PEM; convert DER with 'openssl " + converter
                                     + " -inform DER -in FILE -out NEW', or PKCS #12 with 'openssl pkcs12 -nodes -in FILE -out NEW'"
-                            : file + " cannot be read as a PEM file: " + unreadable.getMessage());
+                            : file + " cannot be read as a PEM file: " + FileErrors.describe(unreadable, file));
         }
     }
 

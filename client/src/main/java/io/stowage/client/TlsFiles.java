@@ -1,5 +1,6 @@
 package io.stowage.client;
 
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -46,7 +47,7 @@ public record TlsFiles(
             context.init(keyManagers(), ca == null ? null : trustManagers(ca), null);
             return context;
         } catch (final GeneralSecurityException | IOException unusable) {
-            throw new StowageException("the TLS files cannot be used: " + unusable.getMessage());
+            throw new StowageException("the TLS files cannot be used: " + FileErrors.describe(unusable));
         }
     }
 

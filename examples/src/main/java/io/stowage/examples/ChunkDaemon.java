@@ -13,6 +13,7 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,7 +61,7 @@ public final class ChunkDaemon implements ChunkListener, AutoCloseable {
                 idle.idle(daemon.disk.poll(daemon.client) + daemon.client.poll());
             }
         } catch (final StowageException | IOException failure) {
-            System.err.println(failure.getMessage());
+            System.err.println(FileErrors.describe(failure));
             System.exit(1);
         }
     }

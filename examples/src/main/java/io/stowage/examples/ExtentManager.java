@@ -18,6 +18,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
                 idle.idle(manager.poll());
             }
         } catch (final StowageException | IOException failure) {
-            System.err.println(failure.getMessage());
+            System.err.println(FileErrors.describe(failure));
             System.exit(1);
         }
     }

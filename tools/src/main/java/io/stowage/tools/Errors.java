@@ -1,10 +1,12 @@
 package io.stowage.tools;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.text.Text;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Terminal;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -52,7 +54,8 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
     public int handleExecutionException(
             final Exception exception, final CommandLine command, final ParseResult parseResult) {
         final boolean verbose = command.getCommandSpec().root().userObject() instanceof Stowage root && root.verbose();
-        terminal.error("stowage: " + truncate(text(exception, verbose)) + permissionAdvice(exception));
+        final String text = truncate(text(exception, verbose));
+        terminal.error("stowage: " + text + permissionAdvice(exception, text));
         if (verbose) {
             exception.printStackTrace(terminal.err());
             terminal.err().flush();
@@ -69,8 +72,8 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
         if (message != null && (isStowageException(exception) || exception instanceof IllegalArgumentException)) {
             return firstLine(message);
         }
-        if (exception instanceof UncheckedIOException && message != null) {
-            return firstLine(message);
+        if (exception instanceof UncheckedIOException || exception instanceof FileSystemException) {
+            return firstLine(FileErrors.describe(exception));
         }
         return "internal error: " + firstLine(exception.toString()) + (verbose ? "" : " (--verbose shows where)");
     }
@@ -92,11 +95,15 @@ final class Errors implements IParameterExceptionHandler, IExecutionExceptionHan
         return ExitCode.FAILED;
     }
 
-    /** The JDK's message for a denied access is only the path. */
-    private static String permissionAdvice(final Exception exception) {
-        return exception.getCause() instanceof AccessDeniedException
-                ? " (permission denied; run this as the owner of the files)"
-                : "";
+    /** Returns the remedy if a denied access is among the causes, and names that cause unless {@code text} does. */
+    private static String permissionAdvice(final Exception exception, final String text) {
+        for (Throwable cause = exception; cause != null; cause = cause.getCause()) {
+            if (cause instanceof AccessDeniedException) {
+                return (text.contains("permission denied") ? " (" : " (permission denied; ")
+                        + "run this as the owner of the files)";
+            }
+        }
+        return "";
     }
 
     private static String truncate(final String text) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.text.ToolException;
 import io.stowage.tools.cli.Terminal;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -21,7 +22,7 @@ class ErrorsTest {
 
         new Errors(new Terminal(out, out, Reader.nullReader(), false, false, false))
                 .handleExecutionException(
-                        new ToolException("/data cannot be read", new AccessDeniedException("/data")),
+                        new ToolException("/data cannot be read", new IOException(new AccessDeniedException("/data"))),
                         command,
                         command.parseArgs());
 

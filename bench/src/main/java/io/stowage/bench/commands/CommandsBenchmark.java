@@ -3,6 +3,7 @@ package io.stowage.bench.commands;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Numbers;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +59,7 @@ public final class CommandsBenchmark {
                 server.waitFor();
             }
         } catch (final IOException e) {
-            throw new BenchException("a command cannot be run: " + e.getMessage(), e);
+            throw new BenchException("a command cannot be run: " + FileErrors.describe(e), e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted", e);

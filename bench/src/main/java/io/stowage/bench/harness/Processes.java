@@ -1,5 +1,6 @@
 package io.stowage.bench.harness;
 
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public final class Processes {
                     lines.filter(line -> line.startsWith(field)).findFirst().orElseThrow(() -> exited(process));
             return Long.parseLong(resident.replaceAll("\\D", "")) << 10;
         } catch (final IOException e) {
-            throw new BenchException("cannot read the server's memory use: " + e.getMessage(), e);
+            throw new BenchException("cannot read the server's memory use: " + FileErrors.describe(e), e);
         }
     }
 

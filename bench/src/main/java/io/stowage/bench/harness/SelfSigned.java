@@ -1,6 +1,7 @@
 package io.stowage.bench.harness;
 
 import io.stowage.client.TlsFiles;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ public final class SelfSigned {
                     made.getKey(ALIAS, PASSWORD.toCharArray()).getEncoded());
             return new TlsFiles(certificate, certificate, key);
         } catch (final IOException | GeneralSecurityException e) {
-            throw new BenchException("no certificate could be made with " + keytool + ": " + e.getMessage(), e);
+            throw new BenchException("no certificate could be made with " + keytool + ": " + FileErrors.describe(e), e);
         }
     }
 

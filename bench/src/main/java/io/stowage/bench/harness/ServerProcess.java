@@ -1,5 +1,6 @@
 package io.stowage.bench.harness;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.server.MediaContext;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -115,7 +116,7 @@ public final class ServerProcess implements AutoCloseable {
         try (Stream<Path> open = Files.list(Path.of("/proc/" + pid(), "fd"))) {
             return open.count();
         } catch (final IOException e) {
-            throw new BenchException("cannot count the server's file descriptors: " + e.getMessage(), e);
+            throw new BenchException("cannot count the server's file descriptors: " + FileErrors.describe(e), e);
         }
     }
 
@@ -158,7 +159,8 @@ public final class ServerProcess implements AutoCloseable {
             return new BenchException("a server process has exited; " + log + " ends with: "
                     + String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size())));
         } catch (final IOException e) {
-            return new BenchException("a server process has exited, and its log cannot be read: " + e.getMessage(), e);
+            return new BenchException(
+                    "a server process has exited, and its log cannot be read: " + FileErrors.describe(e), e);
         }
     }
 }

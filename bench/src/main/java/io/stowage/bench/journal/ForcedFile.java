@@ -1,6 +1,7 @@
 package io.stowage.bench.journal;
 
 import io.stowage.bench.harness.BenchException;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.probe.Preallocation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +30,8 @@ final class ForcedFile implements AppendTarget {
             Preallocation.extend(file, maxBytes);
             channel = FileChannel.open(file, StandardOpenOption.WRITE);
         } catch (final IOException e) {
-            throw new BenchException("no file can be written at " + file + " (" + e.getMessage() + ")", e);
+            throw new BenchException(
+                    "no file can be written at " + file + " (" + FileErrors.describe(e, file) + ")", e);
         }
     }
 
@@ -48,7 +50,7 @@ final class ForcedFile implements AppendTarget {
             }
             channel.force(false);
         } catch (final IOException e) {
-            throw new BenchException("the baseline file cannot be forced (" + e.getMessage() + ")", e);
+            throw new BenchException("the baseline file cannot be forced (" + FileErrors.describe(e) + ")", e);
         }
         length = 0;
     }
@@ -58,7 +60,7 @@ final class ForcedFile implements AppendTarget {
         try {
             channel.close();
         } catch (final IOException e) {
-            throw new BenchException("the baseline file cannot be closed (" + e.getMessage() + ")", e);
+            throw new BenchException("the baseline file cannot be closed (" + FileErrors.describe(e) + ")", e);
         }
     }
 }

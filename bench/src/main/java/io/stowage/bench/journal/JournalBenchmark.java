@@ -3,6 +3,7 @@ package io.stowage.bench.journal;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.server.journal.SyncLevel;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -44,7 +45,8 @@ public final class JournalBenchmark {
             return new JournalBenchmark(options, directory.path(), progress).measure();
         } catch (final IOException e) {
             throw new BenchException(
-                    "the files cannot be written (" + e.getMessage() + "); choose another directory with --directory",
+                    "the files cannot be written (" + FileErrors.describe(e)
+                            + "); choose another directory with --directory",
                     e);
         }
     }

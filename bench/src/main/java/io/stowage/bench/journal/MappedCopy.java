@@ -1,6 +1,7 @@
 package io.stowage.bench.journal;
 
 import io.stowage.bench.harness.BenchException;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.probe.Preallocation;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
@@ -34,7 +35,7 @@ final class MappedCopy implements AppendTarget {
             mapped = channel.map(MapMode.READ_WRITE, windowStart, WINDOW_BYTES);
             window.wrap(mapped);
         } catch (final IOException e) {
-            throw new BenchException("no file can be mapped at " + file + " (" + e.getMessage() + ")", e);
+            throw new BenchException("no file can be mapped at " + file + " (" + FileErrors.describe(e, file) + ")", e);
         }
     }
 
@@ -55,7 +56,7 @@ final class MappedCopy implements AppendTarget {
             mapped = channel.map(MapMode.READ_WRITE, windowStart, WINDOW_BYTES);
             window.wrap(mapped);
         } catch (final IOException e) {
-            throw new BenchException("the file cannot be mapped any further (" + e.getMessage() + ")", e);
+            throw new BenchException("the file cannot be mapped any further (" + FileErrors.describe(e) + ")", e);
         }
     }
 
@@ -70,7 +71,7 @@ final class MappedCopy implements AppendTarget {
         try {
             channel.close();
         } catch (final IOException e) {
-            throw new BenchException("the mapped file cannot be closed (" + e.getMessage() + ")", e);
+            throw new BenchException("the mapped file cannot be closed (" + FileErrors.describe(e) + ")", e);
         }
     }
 }

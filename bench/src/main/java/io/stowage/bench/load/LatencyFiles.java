@@ -1,6 +1,7 @@
 package io.stowage.bench.load;
 
 import io.stowage.bench.harness.BenchException;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ final class LatencyFiles {
             }
         } catch (final IOException e) {
             throw new BenchException(
-                    "the histograms cannot be written to " + directory + " (" + e.getMessage()
+                    "the histograms cannot be written to " + directory + " (" + FileErrors.describe(e, directory)
                             + "); choose another directory with --histograms",
                     e);
         }

@@ -12,6 +12,7 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.RebuildPlan;
 import io.stowage.client.keeper.TableRebuild;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.sqlite.SqliteExtentTable;
 import java.io.IOException;
@@ -106,7 +107,7 @@ public final class TableRebuildBenchmark {
             }
             return elapsedNs;
         } catch (final IOException failure) {
-            throw new BenchException("cannot write the table: " + failure.getMessage(), failure);
+            throw new BenchException("cannot write the table: " + FileErrors.describe(failure), failure);
         }
     }
 

@@ -9,6 +9,7 @@ import io.stowage.bench.harness.Processes;
 import io.stowage.client.SessionContext;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.server.MediaContext;
 import java.io.File;
 import java.io.IOException;
@@ -192,7 +193,7 @@ final class LaunchedCluster implements Members, AutoCloseable {
         try {
             processes.put(member, builder.start());
         } catch (final IOException e) {
-            throw new BenchException("cannot start a member: " + e.getMessage(), e);
+            throw new BenchException("cannot start a member: " + FileErrors.describe(e), e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.stowage.bench.space;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Numbers;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.server.snapshot.SnapshotFile;
@@ -25,7 +26,9 @@ public record SnapshotFigures(long bytes, double publishMs, double readMs, doubl
             return measure(engine, limits, new SnapshotStore(home.path()));
         } catch (final IOException e) {
             throw new BenchException(
-                    "cannot write a snapshot (" + e.getMessage() + "); free up space in the temporary directory", e);
+                    "cannot write a snapshot (" + FileErrors.describe(e)
+                            + "); free up space in the temporary directory",
+                    e);
         }
     }
 

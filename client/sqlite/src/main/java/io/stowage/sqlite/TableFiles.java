@@ -2,6 +2,7 @@ package io.stowage.sqlite;
 
 import io.stowage.client.sql.Statements;
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -144,7 +145,7 @@ record TableFiles(Path directory) {
     }
 
     IOException failure(final String action, final Exception cause) {
-        return new IOException("cannot " + action + " " + this + ": " + cause.getMessage(), cause);
+        return new IOException("cannot " + action + " " + this + ": " + FileErrors.describe(cause), cause);
     }
 
     @Override

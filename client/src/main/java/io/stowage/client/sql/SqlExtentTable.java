@@ -5,6 +5,7 @@ import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.TableIdentity;
 import io.stowage.client.sql.SqlDatabase.Transaction;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +52,7 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
             database.commit(this::load);
         } catch (final IOException | RuntimeException failure) {
             try (database) {
-                throw new IOException("cannot open " + database + ": " + failure.getMessage(), failure);
+                throw new IOException("cannot open " + database + ": " + FileErrors.describe(failure), failure);
             }
         }
     }
@@ -158,7 +159,7 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
         try {
             return !extents.containsKey(id) && deleted.mayContain(id) && database.read(() -> deleted.contains(id));
         } catch (final IOException failure) {
-            throw new UncheckedIOException(failure.getMessage(), failure);
+            throw new UncheckedIOException(FileErrors.describe(failure), failure);
         }
     }
 

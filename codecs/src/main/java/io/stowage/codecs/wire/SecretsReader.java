@@ -74,18 +74,27 @@ public final class SecretsReader {
         try {
             return TextReader.read(file);
         } catch (final IOException e) {
-            throw new IOException("cannot read the secrets file " + file + ": " + e.getMessage(), e);
+            throw unreadable(file, e);
         }
     }
 
+    private static IOException unreadable(final Path file, final IOException cause) {
+        return new IOException("cannot read the secrets file " + file + ": " + FileErrors.describe(cause, file), cause);
+    }
+
     private static void requireOwnerOnly(final Path file) throws IOException {
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             throw new IOException("there is no secrets file " + file + "; create one with 'stowage init'");
         }
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return;
         }
-        final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+        final Set<PosixFilePermission> permissions;
+        try {
+            permissions = Files.getPosixFilePermissions(file);
+        } catch (final IOException e) {
+            throw unreadable(file, e);
+        }
         // Kubernetes shares a Secret with a pod in this way: owned by root, and readable by the pod's group.
         final boolean isSharedByRoot = permissions.equals(PosixFilePermissions.fromString("r--r-----"))
                 && Files.getAttribute(file, "unix:uid").equals(0);

@@ -1,6 +1,7 @@
 package io.stowage.examples.blockstore;
 
 import io.stowage.client.StowageException;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -109,7 +110,7 @@ final class NbdServer {
             }
             return 0;
         } catch (final StowageException | IOException | UncheckedIOException failure) {
-            System.err.println(volume.name() + ": " + failure.getMessage());
+            System.err.println(volume.name() + ": " + FileErrors.describe(failure));
             // A replaced manager disconnects instead, so that the client can retry with its successor.
             volumes.poll();
             return failure instanceof StowageException ? ENOSPC : EIO;

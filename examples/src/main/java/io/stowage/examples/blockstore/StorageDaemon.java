@@ -7,6 +7,7 @@ import io.stowage.client.StowageException;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -58,7 +59,7 @@ public final class StorageDaemon implements AutoCloseable {
         try {
             new StorageDaemon(System.getProperty("fastTier", ""), args).keepAlive();
         } catch (final StowageException | IOException | IllegalArgumentException failure) {
-            System.err.println(failure.getMessage());
+            System.err.println(FileErrors.describe(failure));
         }
         System.exit(1);
     }

@@ -10,6 +10,7 @@ import io.stowage.client.keeper.TableRebuild;
 import io.stowage.client.sql.SqlExtentTable;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.sqlite.SqliteExtentTable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -76,7 +77,7 @@ public final class TableTool {
                 throw new IllegalArgumentException(USAGE);
             }
         } catch (final StowageException | IOException | UncheckedIOException | IllegalArgumentException failure) {
-            System.err.println(failure.getMessage());
+            System.err.println(FileErrors.describe(failure));
             System.exit(1);
         }
     }

@@ -6,6 +6,7 @@ import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.sql.SqlExtentTable;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -48,7 +49,7 @@ public final class VolumeService {
             System.out.println("serves nbd://127.0.0.1:" + args[4]);
             volumes.run();
         } catch (final StowageException | IOException | UncheckedIOException | IllegalArgumentException failure) {
-            System.err.println(failure.getMessage());
+            System.err.println(FileErrors.describe(failure));
         }
         System.exit(1);
     }

@@ -5,6 +5,7 @@ import static io.aeron.driver.status.SystemCounterDescriptor.INVALID_PACKETS;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.exceptions.ActiveDriverException;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.CrowdedDriver;
 import io.stowage.server.MediaContext;
@@ -132,7 +133,7 @@ public final class EmbeddedDriver implements AutoCloseable {
                     e);
         } catch (final RuntimeException e) {
             throw new ServerException(
-                    "the media driver cannot be started in " + directory + " (" + e.getMessage()
+                    "the media driver cannot be started in " + directory + " (" + FileErrors.describe(e)
                             + "); choose another aeron directory",
                     e);
         } catch (final InternalError full) {

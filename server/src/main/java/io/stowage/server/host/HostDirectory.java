@@ -1,6 +1,7 @@
 package io.stowage.server.host;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.engine.Engine;
 import io.stowage.server.HostContext;
@@ -195,7 +196,10 @@ public final class HostDirectory {
         try {
             DurableFiles.write(mark, what + '\n', StandardOpenOption.CREATE);
         } catch (final IOException e) {
-            LOGGER.error("cannot write the marker file {}: {}; do not start this member again", mark, e.getMessage());
+            LOGGER.error(
+                    "cannot write the marker file {}: {}; do not start this member again",
+                    mark,
+                    FileErrors.describe(e));
         }
     }
 
@@ -208,7 +212,7 @@ public final class HostDirectory {
                         + "), and running both would reserve the same space twice: start those instead. If they are"
                         + " permanently retired, remove " + mark);
             } catch (final IOException e) {
-                throw new ServerException("the file " + mark + " cannot be read: " + e.getMessage(), e);
+                throw new ServerException("the file " + mark + " cannot be read: " + FileErrors.describe(e, mark), e);
             }
         }
     }
@@ -278,7 +282,7 @@ public final class HostDirectory {
         try {
             what = TextReader.read(mark).strip();
         } catch (final IOException e) {
-            what = "this cannot be read: " + e.getMessage() + "; " + DIVERGED_ADVICE;
+            what = "this cannot be read: " + FileErrors.describe(e) + "; " + DIVERGED_ADVICE;
         }
         throw new ServerException(
                 "this member stopped because its state cannot be trusted: " + what + " (" + mark + ')');
@@ -309,7 +313,7 @@ public final class HostDirectory {
     private static ServerException numberFailed(final Path file, final IOException e) {
         return new ServerException(
                 "the file " + file + ", which identifies the owner of this directory, cannot be read or written ("
-                        + e.getMessage() + "); check permissions and free space",
+                        + FileErrors.describe(e, file) + "); check permissions and free space",
                 e);
     }
 }

@@ -1,5 +1,6 @@
 package io.stowage.server.session;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +95,7 @@ public final class FileWatch implements AutoCloseable {
     }
 
     private void onFailure(final Throwable error) {
-        final String why = error.getMessage() == null ? error.toString() : error.getMessage();
+        final String why = FileErrors.describe(error);
         if (!why.equals(failure)) {
             LOGGER.warn("{}; the previous contents of {} remain in use, and loading is retried", why, files);
         }

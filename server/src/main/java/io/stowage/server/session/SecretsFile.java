@@ -1,6 +1,7 @@
 package io.stowage.server.session;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.SecretsReader;
 import io.stowage.server.ServerException;
 import java.io.IOException;
@@ -59,7 +60,7 @@ public final class SecretsFile {
             throw new ServerException(
                     "the secrets file " + file + " exists already; remove it first if its secrets are to change", e);
         } catch (final IOException e) {
-            throw new ServerException("cannot write the secrets file " + file + ": " + e.getMessage(), e);
+            throw new ServerException("cannot write the secrets file " + file + ": " + FileErrors.describe(e, file), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stowage.server.snapshot;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.engine.Limits;
 import io.stowage.server.ServerException;
@@ -56,7 +57,7 @@ public final class LimitsFile {
             throw new ServerException(
                     "the file " + file
                             + ", which records the limits that this directory was written with, cannot be used ("
-                            + e.getMessage() + "); correct it, or restore it from a backup",
+                            + FileErrors.describe(e) + "); correct it, or restore it from a backup",
                     e);
         }
     }
@@ -77,7 +78,7 @@ public final class LimitsFile {
             DurableFiles.replaceIfChanged(file, text);
         } catch (final IOException e) {
             throw new ServerException(
-                    "the file " + file + " cannot be written (" + e.getMessage()
+                    "the file " + file + " cannot be written (" + FileErrors.describe(e, file)
                             + "); check permissions and free space",
                     e);
         }

@@ -1,5 +1,6 @@
 package io.stowage.server.snapshot;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.Engine;
 import io.stowage.engine.snapshot.SnapshotCheck;
 import java.io.IOException;
@@ -129,7 +130,7 @@ public final class SnapshotIntake implements AutoCloseable {
                 BufferUtil.free(mapped);
             }
         } catch (final IOException | IllegalArgumentException e) {
-            throw new SnapshotException("the received snapshot cannot be loaded: " + e.getMessage(), e);
+            throw new SnapshotException("the received snapshot cannot be loaded: " + FileErrors.describe(e), e);
         }
     }
 

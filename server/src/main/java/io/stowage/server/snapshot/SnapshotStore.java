@@ -1,5 +1,6 @@
 package io.stowage.server.snapshot;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.snapshot.SnapshotCheck;
@@ -258,7 +259,7 @@ public final class SnapshotStore {
                         : "it holds the state at position " + engine.position();
             });
         } catch (final IllegalArgumentException | IOException e) {
-            return String.valueOf(e.getMessage());
+            return FileErrors.describe(e);
         }
     }
 
@@ -288,7 +289,7 @@ public final class SnapshotStore {
                     return found;
                 });
             } catch (final IOException e) {
-                fault = String.valueOf(e.getMessage());
+                fault = FileErrors.describe(e);
             }
             if (fault == null || Files.exists(file.path())) {
                 all.add(new Checked(file, fault, hash[0]));

@@ -120,6 +120,23 @@ class SecretsFileTest {
     }
 
     @Test
+    void shouldNameTheCauseOfAFailedWrite() {
+        final Path nested = directory.resolve("missing/secrets");
+
+        assertThatThrownBy(() -> SecretsFile.write(nested, Secrets.generate(new SecureRandom())))
+                .hasMessage("cannot write the secrets file " + nested + ": no such file or directory");
+    }
+
+    /** A loop stands in for a directory without search permission, which would not stop root. */
+    @Test
+    void shouldNotCallAnUnreachableFileMissing() throws IOException {
+        Files.createSymbolicLink(file, file);
+
+        assertThatThrownBy(() -> SecretsFile.read(file))
+                .hasMessageStartingWith("cannot read the secrets file " + file + ": Too many levels");
+    }
+
+    @Test
     void shouldReportInvalidLineWithoutPrintingSecret() throws IOException {
         final String where = "the secrets file " + file + ", line 2: ";
         write("OPERATOR=" + SECRET + "\nCHUNK " + SECRET);

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -89,7 +90,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
                     json.hasPath("nodeName") ? json.getString("nodeName") : "");
         } catch (final ConfigException | IOException malformed) {
             throw new AgentException(
-                    file + " cannot be read (" + malformed.getMessage()
+                    file + " cannot be read (" + FileErrors.describe(malformed, file)
                             + "); repair it, or remove it to register this node's chunks again",
                     malformed);
         }
@@ -102,7 +103,9 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
             DurableFiles.replace(file, asJson() + '\n');
         } catch (final IOException e) {
             throw new AgentException(
-                    file + " cannot be written (" + e.getMessage() + "); check free space and permissions", e);
+                    file + " cannot be written (" + FileErrors.describe(e, file)
+                            + "); check free space and permissions",
+                    e);
         }
     }
 

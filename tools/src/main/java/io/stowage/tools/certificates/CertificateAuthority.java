@@ -1,5 +1,6 @@
 package io.stowage.tools.certificates;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.text.ToolException;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -87,7 +88,7 @@ public final class CertificateAuthority {
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             return new CertificateAuthority(List.of(sign(builder, pair.getPrivate())), pair.getPrivate());
         } catch (final IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new ToolException("the CA cannot be created: " + e.getMessage(), e);
+            throw new ToolException("the CA cannot be created: " + FileErrors.describe(e), e);
         }
     }
 
@@ -263,7 +264,8 @@ public final class CertificateAuthority {
             PemFiles.writeCertificates(file, presented);
             return PemFiles.expiry(presented.getFirst());
         } catch (final IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new ToolException("the certificate " + file + " cannot be signed: " + e.getMessage(), e);
+            throw new ToolException(
+                    "the certificate " + file + " cannot be signed: " + FileErrors.describe(e, file), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stowage.tools.certificates;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.config.Key;
@@ -48,7 +49,7 @@ public record ClientDirectory(Path root, MachineSecrets role) {
                     .sorted()
                     .toList();
         } catch (final IOException e) {
-            throw new ToolException(parent(root) + " cannot be read: " + e.getMessage(), e);
+            throw new ToolException(parent(root) + " cannot be read: " + FileErrors.describe(e), e);
         }
     }
 
@@ -74,7 +75,7 @@ public record ClientDirectory(Path root, MachineSecrets role) {
             DurableFiles.write(
                     directory.resolve(Settings.FILE), ConfigurationFile.text(settings), StandardOpenOption.CREATE_NEW);
         } catch (final IOException e) {
-            throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
+            throw new ToolException(directory + " cannot be written: " + FileErrors.describe(e, directory), e);
         }
     }
 }

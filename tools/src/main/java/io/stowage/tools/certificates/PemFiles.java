@@ -2,6 +2,7 @@ package io.stowage.tools.certificates;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.files.OwnerOnly;
@@ -56,7 +57,7 @@ public final class PemFiles {
                 }
             }
         } catch (final IOException | GeneralSecurityException e) {
-            throw new ToolException("the key in " + file + " cannot be read: " + e.getMessage(), e);
+            throw new ToolException("the key in " + file + " cannot be read: " + FileErrors.describe(e, file), e);
         }
         throw new ToolException(file + " contains no private key");
     }

@@ -1,6 +1,7 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.host.HostDirectory;
@@ -31,7 +32,7 @@ final class Backup {
         try {
             DurableFiles.replace(directory.resolve(CONFIGURATION), text);
         } catch (final IOException e) {
-            throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
+            throw new ToolException(directory + " cannot be written: " + FileErrors.describe(e, directory), e);
         }
     }
 
@@ -73,7 +74,7 @@ final class Backup {
         } catch (final OverlappingFileLockException byThisProcess) {
             return true;
         } catch (final IOException e) {
-            throw new ToolException(file + " cannot be read: " + e.getMessage(), e);
+            throw new ToolException(file + " cannot be read: " + FileErrors.describe(e, file), e);
         }
     }
 }

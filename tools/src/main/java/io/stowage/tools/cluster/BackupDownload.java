@@ -1,6 +1,7 @@
 package io.stowage.tools.cluster;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ClusterApi;
 import io.stowage.common.text.ToolException;
@@ -50,7 +51,7 @@ final class BackupDownload {
             lock.lock();
             return download(api, directory);
         } catch (final IOException e) {
-            throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
+            throw new ToolException(directory + " cannot be written: " + FileErrors.describe(e, directory), e);
         }
     }
 

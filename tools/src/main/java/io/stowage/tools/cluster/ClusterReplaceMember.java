@@ -8,6 +8,7 @@ import io.stowage.client.blocking.MemberList;
 import io.stowage.client.blocking.MemberRow;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
@@ -194,7 +195,7 @@ final class ClusterReplaceMember implements Runnable {
             staged.install(members, number, contents.copy().member(), source.names(), source.encryption());
         } catch (final IOException e) {
             throw new ToolException(
-                    "what was copied cannot be moved into " + directory + ": " + e.getMessage()
+                    "what was copied cannot be moved into " + directory + ": " + FileErrors.describe(e, directory)
                             + "; move 'archive' and 'cluster' out of it, and run the command again",
                     e);
         }

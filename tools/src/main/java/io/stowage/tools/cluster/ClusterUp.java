@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.IdleStrategyKind;
@@ -107,7 +108,7 @@ final class ClusterUp implements Runnable {
             return OwnerOnly.createDirectory(directory).toRealPath();
         } catch (final IOException e) {
             throw new ToolException(
-                    "the directory " + directory + " cannot be made (" + e.getMessage()
+                    "the directory " + directory + " cannot be made (" + FileErrors.describe(e, directory)
                             + "); choose another with --dir, or make its parent writable",
                     e);
         }

@@ -1,5 +1,6 @@
 package io.stowage.tools.cluster;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.text.ToolException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -129,7 +130,7 @@ final class MemberProcess implements AutoCloseable {
                     logStart,
                     earlyExits);
         } catch (final IOException e) {
-            throw new ToolException("member " + member + " cannot be started: " + e.getMessage(), e);
+            throw new ToolException("member " + member + " cannot be started: " + FileErrors.describe(e), e);
         }
     }
 

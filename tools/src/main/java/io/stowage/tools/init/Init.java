@@ -1,6 +1,7 @@
 package io.stowage.tools.init;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
@@ -136,7 +137,7 @@ public final class Init implements Runnable {
         try {
             DurableFiles.write(configuration, ConfigurationFile.text(values), StandardOpenOption.CREATE_NEW);
         } catch (final IOException e) {
-            throw new ToolException(configuration + " cannot be written: " + e.getMessage(), e);
+            throw new ToolException(configuration + " cannot be written: " + FileErrors.describe(e, configuration), e);
         }
         final Terminal terminal = Invocation.of(spec).terminal();
         if (json) {

@@ -1,5 +1,6 @@
 package io.stowage.tools.init;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -97,7 +98,7 @@ final class LateSecrets {
                     ? file.resolveSibling(Files.readSymbolicLink(file))
                     : file;
         } catch (final IOException e) {
-            throw new ToolException(file + " cannot be read: " + e.getMessage(), e);
+            throw new ToolException(file + " cannot be read: " + FileErrors.describe(e, file), e);
         }
     }
 }

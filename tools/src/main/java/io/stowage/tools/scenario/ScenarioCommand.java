@@ -2,6 +2,7 @@ package io.stowage.tools.scenario;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.ToolException;
@@ -88,7 +89,7 @@ public final class ScenarioCommand implements Runnable {
         } catch (final IOException e) {
             throw new ToolException(
                     (file.equals(STANDARD_INPUT) ? "standard input" : "the scenario file " + file) + " cannot be read: "
-                            + e.getMessage(),
+                            + FileErrors.describe(e),
                     e);
         }
     }

@@ -1,5 +1,6 @@
 package io.stowage.tools.settings;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.common.text.UserInput;
@@ -53,7 +54,8 @@ public final class DataDirectory {
         try {
             return Files.exists(path) ? path.toRealPath() : path;
         } catch (final IOException e) {
-            throw new ToolException("the data directory " + path + " cannot be reached: " + e.getMessage(), e);
+            throw new ToolException(
+                    "the data directory " + path + " cannot be reached: " + FileErrors.describe(e, path), e);
         }
     }
 
@@ -75,7 +77,8 @@ public final class DataDirectory {
                     .min(Comparator.naturalOrder())
                     .orElse(path);
         } catch (final IOException e) {
-            throw new ToolException("the data directory " + path + " cannot be read: " + e.getMessage(), e);
+            throw new ToolException(
+                    "the data directory " + path + " cannot be read: " + FileErrors.describe(e, path), e);
         }
     }
 
@@ -115,7 +118,7 @@ public final class DataDirectory {
             return path.toRealPath();
         } catch (final IOException e) {
             throw new ToolException(
-                    "the data directory " + path + " cannot be created (" + reason(e)
+                    "the data directory " + path + " cannot be created (" + FileErrors.describe(e, path)
                             + "); choose another with --dir, or make its parent writable",
                     e);
         }
@@ -150,10 +153,6 @@ public final class DataDirectory {
         return UserInput.value(Objects.requireNonNullElse(System.getenv(Settings.DIRECTORY_VARIABLE), ""));
     }
 
-    private static String reason(final IOException e) {
-        return e.getClass().getSimpleName().replace("Exception", "") + ": " + e.getMessage();
-    }
-
     /**
      * Resolves a configured file name in the data directory. If the file is not there, but is beside the target of a
      * symlinked {@code stowage.conf}, returns that path instead; the Debian package links to {@code /etc/stowage}. The
@@ -170,7 +169,7 @@ public final class DataDirectory {
                     link.resolveSibling(Files.readSymbolicLink(link)).resolveSibling(name);
             return Files.exists(beside) ? beside : own;
         } catch (final IOException e) {
-            throw new ToolException(link + " cannot be read: " + e.getMessage(), e);
+            throw new ToolException(link + " cannot be read: " + FileErrors.describe(e, link), e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.stowage.tools.settings;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.MediaContext;
@@ -91,7 +92,7 @@ public final class MemberFiles {
                         ConfigurationFile.text(values),
                         StandardOpenOption.CREATE_NEW);
             } catch (final IOException e) {
-                throw new ToolException(directory + " cannot be written: " + e.getMessage(), e);
+                throw new ToolException(directory + " cannot be written: " + FileErrors.describe(e, directory), e);
             }
             SecretsFile.write(directory.resolve(SECRETS), secrets);
             directories.add(directory);
@@ -100,7 +101,7 @@ public final class MemberFiles {
         try {
             DurableFiles.forceDirectory(root);
         } catch (final IOException e) {
-            throw new ToolException(root + " cannot be written: " + e.getMessage(), e);
+            throw new ToolException(root + " cannot be written: " + FileErrors.describe(e, root), e);
         }
         return directories;
     }
@@ -183,7 +184,7 @@ public final class MemberFiles {
                     || HostDirectory.memberNumber(path).isPresent();
             return many.isEmpty() && isOfOne ? List.of(path) : many;
         } catch (final IOException e) {
-            throw new ToolException(path + " cannot be read: " + e.getMessage(), e);
+            throw new ToolException(path + " cannot be read: " + FileErrors.describe(e, path), e);
         }
     }
 

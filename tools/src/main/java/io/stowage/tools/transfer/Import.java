@@ -3,6 +3,7 @@ package io.stowage.tools.transfer;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.config.Settings;
@@ -158,7 +159,9 @@ public final class Import implements Runnable {
             DurableFiles.forceDirectory(path);
         } catch (final IOException e) {
             throw new ToolException(
-                    path + " cannot be written (" + e.getMessage() + "); empty it, and run the command again", e);
+                    path + " cannot be written (" + FileErrors.describe(e, path)
+                            + "); empty it, and run the command again",
+                    e);
         }
     }
 
@@ -271,6 +274,6 @@ public final class Import implements Runnable {
     }
 
     private ToolException unreadable(final IOException e) {
-        return new ToolException(file + " cannot be read: " + e.getMessage(), e);
+        return new ToolException(file + " cannot be read: " + FileErrors.describe(e), e);
     }
 }

@@ -1,6 +1,7 @@
 package io.stowage.bench.placement.chart;
 
 import io.stowage.bench.harness.BenchException;
+import io.stowage.codecs.wire.FileErrors;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
@@ -57,7 +58,8 @@ public final class ChartStyle {
                 Files.newOutputStream(Files.createDirectories(directory).resolve(fileName))) {
             ChartEncoder.saveChart(chart, out, "svg");
         } catch (final IOException e) {
-            throw new BenchException("cannot write " + fileName + " to " + directory + ": " + e.getMessage(), e);
+            throw new BenchException(
+                    "cannot write " + fileName + " to " + directory + ": " + FileErrors.describe(e, directory), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stowage.bench.placement.cluster;
 
 import io.stowage.bench.harness.BenchException;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,7 +51,8 @@ public final class ClusterFile {
                 }
             }
         } catch (final IOException e) {
-            throw new BenchException("the cluster file " + file + " cannot be read: " + e.getMessage(), e);
+            throw new BenchException(
+                    "the cluster file " + file + " cannot be read: " + FileErrors.describe(e, file), e);
         }
         return new Cluster(chunks);
     }

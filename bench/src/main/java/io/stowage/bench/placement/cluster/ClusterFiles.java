@@ -1,6 +1,7 @@
 package io.stowage.bench.placement.cluster;
 
 import io.stowage.bench.harness.BenchException;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,8 @@ public record ClusterFiles(Cluster cluster, Path table, Path crushMap, Path dire
         try {
             Files.createDirectories(directory);
         } catch (final IOException e) {
-            throw new BenchException("the directory " + directory + " cannot be created: " + e.getMessage(), e);
+            throw new BenchException(
+                    "the directory " + directory + " cannot be created: " + FileErrors.describe(e, directory), e);
         }
         ClusterFile.write(cluster, table);
         CrushMap.write(cluster, crushMap);

@@ -6,6 +6,7 @@ import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.ClusterChunk;
 import io.stowage.bench.placement.cluster.ClusterFiles;
 import io.stowage.bench.placement.figure.Timing;
+import io.stowage.codecs.wire.FileErrors;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,7 +130,7 @@ public final class Crush implements TimedPolicy {
         try {
             Files.writeString(script, line.append(" || exit\ntimes\n"));
         } catch (final IOException e) {
-            throw new BenchException("the file " + script + " cannot be written: " + e.getMessage(), e);
+            throw new BenchException("the file " + script + " cannot be written: " + FileErrors.describe(e, script), e);
         }
         final long start = System.nanoTime();
         final String printed = Child.run(SECONDS, List.of("/bin/sh", script.toString()));

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.text.ToolException;
 import java.io.IOException;
@@ -64,7 +65,8 @@ final class HoconFile {
         try {
             return TextReader.read(file);
         } catch (final IOException e) {
-            throw new ToolException("the configuration file " + file + " cannot be read: " + e.getMessage(), e);
+            throw new ToolException(
+                    "the configuration file " + file + " cannot be read: " + FileErrors.describe(e, file), e);
         }
     }
 

@@ -4,6 +4,7 @@ import io.stowage.client.MemberAnswer;
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.health.MemberCensus;
@@ -160,7 +161,7 @@ public final class ClusterApi {
         try {
             response = send(endpoint, "GET", CLUSTER + "members", null, timeout.plusNanos(MemberCensus.TIMEOUT_NS));
         } catch (final IOException e) {
-            throw new ToolException(endpoint + ": " + e.getMessage(), e);
+            throw new ToolException(endpoint + ": " + FileErrors.describe(e), e);
         }
         if (response.status() != HttpURLConnection.HTTP_OK) {
             throw new ToolException(endpoint + ": " + response.message());
@@ -212,7 +213,7 @@ public final class ClusterApi {
                     throw new ToolException(endpoint + ": " + response.message());
                 }
             } catch (final IOException e) {
-                failures.add(endpoint + ": " + e.getMessage());
+                failures.add(endpoint + ": " + FileErrors.describe(e));
             }
         }
         throw new NoAnswerException("no leader was reached over TLS. " + String.join(". ", failures));

@@ -1,5 +1,6 @@
 package io.stowage.planner.inventory;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
@@ -128,7 +129,9 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
         } catch (final IOException e) {
             throw new ToolException(
                     name + ": "
-                            + (Files.isDirectory(path) ? "it is a directory; name the files in it" : e.getMessage()),
+                            + (Files.isDirectory(path)
+                                    ? "it is a directory; name the files in it"
+                                    : FileErrors.describe(e)),
                     e);
         }
     }

@@ -12,6 +12,7 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
 import io.stowage.client.OwnDriver;
 import io.stowage.codecs.wire.DriverTime;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.IdleStrategyKind;
@@ -172,7 +173,7 @@ public final class LogCopy implements AutoCloseable {
             files.write(LogFiles.SYNC, LogFiles.FLUSHED);
             member.findLastMatchingRecording(0, "backup-verified", 0, 0);
         } catch (final IOException | AeronException e) {
-            throw failed("the backup was not confirmed (" + e.getMessage() + ")");
+            throw failed("the backup was not confirmed (" + FileErrors.describe(e) + ")");
         }
         target = UNKNOWN;
     }
@@ -187,7 +188,8 @@ public final class LogCopy implements AutoCloseable {
             }
         } catch (final IOException | AeronException e) {
             throw new ServerException(
-                    "the log of member " + sourceMember() + " does not continue " + to + " (" + e.getMessage()
+                    "the log of member " + sourceMember() + " does not continue " + to + " ("
+                            + FileErrors.describe(e, to)
                             + "), which may be of another history, or older than the retained log: keep it, and use an empty directory");
         }
     }
@@ -320,7 +322,7 @@ public final class LogCopy implements AutoCloseable {
             }
             LogRecovery.reopenCopy(files);
         } catch (final IOException e) {
-            throw new ServerException(to + " cannot be written: " + e.getMessage(), e);
+            throw new ServerException(to + " cannot be written: " + FileErrors.describe(e, to), e);
         }
     }
 

@@ -7,6 +7,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.RecordingLog.Entry;
 import io.aeron.cluster.client.ClusterException;
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.server.ServerException;
 import io.stowage.server.aeron.ArchiveCatalog;
 import io.stowage.server.aeron.Recording;
@@ -83,7 +84,7 @@ public final class LogRecovery {
             return LogState.unusable("its recording.log is damaged (" + e.getMessage() + ")");
         } catch (final IOException e) {
             throw new ServerException(
-                    "the replicated log in " + directory + " cannot be recovered (" + e.getMessage()
+                    "the replicated log in " + directory + " cannot be recovered (" + FileErrors.describe(e, directory)
                             + "); check the disk",
                     e);
         }

@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.log;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.server.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ public final class LossMarker {
         try {
             DurableFiles.replace(file, Instant.now() + "\n");
         } catch (final IOException e) {
-            throw new ServerException("cannot write " + file + ": " + e.getMessage(), e);
+            throw new ServerException("cannot write " + file + ": " + FileErrors.describe(e, file), e);
         }
     }
 

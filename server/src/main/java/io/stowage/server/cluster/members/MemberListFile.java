@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.members;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.server.ServerException;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public final class MemberListFile {
             return parse(TextReader.read(file).lines().map(String::strip).toList());
         } catch (final IOException | IllegalArgumentException e) {
             throw new ServerException(
-                    "the member list " + file + " cannot be read (" + e.getMessage()
+                    "the member list " + file + " cannot be read (" + FileErrors.describe(e, file)
                             + "); delete it, and check that the members' host names resolve to their current machines in"
                             + " DNS or /etc/hosts",
                     e);

@@ -5,6 +5,7 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.Engine;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
@@ -74,7 +75,7 @@ public final class MemberMoves {
                             + " permissions: until the next list, this member starts with the previous one",
                     list.generation(),
                     ctx.directory(),
-                    e.getMessage());
+                    FileErrors.describe(e));
         }
     }
 
