@@ -2,10 +2,17 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.common.config.Settings;
+import io.stowage.engine.Engine;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.cluster.start.FirstState;
+import io.stowage.server.config.Key;
+import io.stowage.server.snapshot.LimitsFile;
+import io.stowage.system.fixture.ClusterSpec;
 import io.stowage.tools.Cli;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
@@ -14,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
@@ -130,6 +138,33 @@ class ReleasedDirectoriesIT {
                     .isEmpty();
             servers.run(FURTHER_COMMANDS);
         }
+    }
+
+    /** Level 5 is the first at which a restored cluster waits for the extent managers' reports. */
+    @ParameterizedTest
+    @CsvSource({"0.4, true", "0.5, false"})
+    void shouldKeepTheLevelOfABackupUnlessTheRestoreNeedsMore(final String version, final boolean isRaised) {
+        final Path backup = scratch.resolve("backup");
+        final Path members = scratch.resolve("members");
+        final Path server = scratch.resolve("server");
+        IoUtil.ensureDirectoryExists(backup.toFile(), "backup");
+        Recording.ofAllVersions("backup").stream()
+                .filter(each -> each.version().endsWith(version))
+                .forEach(each -> each.unpack(backup));
+
+        final String output = Cli.run(
+                        "cluster", "restore", "--from=" + backup, "--dir=" + members, "--members=0=localhost:5710")
+                .text();
+        Cli.run("cluster", "adopt", "--from=" + ClusterSpec.directory(members, 0), "--dir=" + server)
+                .text();
+
+        try (Engine engine = FirstState.load(server, Objects.requireNonNull(LimitsFile.read(server)))) {
+            assertThat(engine.level()).isEqualTo(isRaised ? FeatureLevel.NEWEST : FeatureLevel.V0_5);
+            assertThat(engine.nextChunkId()).isGreaterThan(1_000_000);
+        }
+        assertThat(output.contains("feature level  raised from")).as(output).isEqualTo(isRaised);
+        assertThat(Settings.ofFile(server.resolve(Settings.FILE)).isSet(Key.UPGRADE_LEVEL))
+                .isFalse();
     }
 
     /** Replayed at the feature level that wrote them, journals and snapshots must reproduce the recorded state. */

@@ -2,12 +2,15 @@ package io.stowage.tools.cluster;
 
 import io.aeron.cluster.service.ClusterMarkFile;
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.ServerException;
+import io.stowage.server.UpgradePolicy;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.join.ClusterIdentity;
 import io.stowage.server.cluster.log.LogCopy;
@@ -65,6 +68,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>That directory becomes the new server. For a new cluster, a temporary first member loads it instead, and its
  *       snapshot and log are copied to all members.
  * </ol>
+ *
+ * <p>The feature level is kept where that is safe, so that the version that wrote the source can start on the result.
  */
 final class Adoption {
     private static final String WORK = "adopting";
@@ -75,6 +80,8 @@ final class Adoption {
     private static final String SNAPSHOTS = "snapshots";
     private static final List<String> SERVER_FILES = List.of(JOURNAL, SNAPSHOTS, "limits.conf");
     private static final List<String> MEMBER_FILES = List.of(LogCopy.CLUSTER, LogCopy.ARCHIVE);
+    /** The lowest feature level at which a restored state both skips chunk IDs and waits for new space reports. */
+    private static final int SAFE_RESTORE_LEVEL = FeatureLevel.V0_5;
 
     /** The kind of source directory. */
     enum Source {
@@ -103,6 +110,7 @@ final class Adoption {
      * @param clusterId the cluster's UUID, which is unchanged.
      * @param position the log position of the state.
      * @param stateHash the state's hash at that position.
+     * @param raisedFromLevel the feature level of the source if it was raised, otherwise null.
      * @param directories the data directories of the new servers.
      * @param notCopied settings of the old machine that a new directory lacks.
      * @param missingFiles TLS files that must be added before a server can start.
@@ -111,6 +119,7 @@ final class Adoption {
             String clusterId,
             long position,
             String stateHash,
+            @Nullable Integer raisedFromLevel,
             List<Path> directories,
             List<String> notCopied,
             List<Path> missingFiles) {
@@ -118,6 +127,7 @@ final class Adoption {
             return Json.with("cluster", clusterId)
                     .with("position", position)
                     .with("stateHash", stateHash)
+                    .with("raisedFromLevel", raisedFromLevel)
                     .with(
                             "directories",
                             directories.stream().map(Path::toString).toList())
@@ -133,6 +143,11 @@ final class Adoption {
             lines.add("cluster        " + clusterId);
             lines.add("state          at position " + position + ", hash " + stateHash
                     + ", the same in the new directories");
+            if (raisedFromLevel != null) {
+                lines.add(
+                        "feature level  raised from " + raisedFromLevel + " to " + FeatureLevel.NEWEST
+                                + ", so that allocations wait for new space reports; to downgrade, restore with the earlier version");
+            }
             directories.forEach(directory -> lines.add("directory      " + directory));
             if (!notCopied.isEmpty()) {
                 lines.add("not copied     " + String.join(", ", notCopied) + " (specific to the old machine)");
@@ -224,7 +239,8 @@ final class Adoption {
             }
             return moveIntoPlace(work);
         } catch (final IOException e) {
-            throw new ToolException(to + " cannot be written (" + e.getMessage() + "); run the command again", e);
+            throw new ToolException(
+                    to + " cannot be written (" + FileErrors.describe(e, to) + "); run the command again", e);
         }
     }
 
@@ -280,14 +296,15 @@ final class Adoption {
             final Limits limits = limits(server);
             final String result;
             if (members == null) {
-                result = result(server, limits);
+                final State state = State.load(server, limits);
+                result = state.result();
                 for (final String name : SERVER_FILES) {
                     // Before the first snapshot, the journal holds the whole state.
                     if (name.equals(JOURNAL) || Files.exists(server.resolve(name))) {
                         Files.move(server.resolve(name), prepared.resolve(name));
                     }
                 }
-                writeServer(prepared, result.lines().findFirst().orElseThrow(), limits);
+                writeServer(prepared, state.clusterId().toString(), limits);
             } else {
                 // A member's directory counts as a copy, because another member may have had a newer state.
                 final boolean isCopy = lock == null || lock.isCopy() || HostDirectory.hasClusterState(from);
@@ -323,10 +340,14 @@ final class Adoption {
      */
     private Path serverOfSnapshot(final Path loaded) throws IOException {
         final Limits limits = limits(from);
-        final UUID clusterId =
-                UUID.fromString(result(from, limits).lines().findFirst().orElseThrow());
+        final UUID clusterId = State.load(from, limits).clusterId();
         TemporaryMember.saveState(
-                OwnerOnly.createDirectory(loaded), settings.with(limitsOf(limits)), clusterId, from, true);
+                OwnerOnly.createDirectory(loaded),
+                settings.with(limitsOf(limits)),
+                clusterId,
+                from,
+                true,
+                UpgradePolicy.HOLD);
         return loaded;
     }
 
@@ -369,7 +390,7 @@ final class Adoption {
         final Set<Limits> tried = new HashSet<>(Set.of(limits(merged)));
         while (true) {
             try {
-                TemporaryMember.saveState(merged, sized, UUID.fromString(clusterId), null, false);
+                TemporaryMember.saveState(merged, sized, UUID.fromString(clusterId), null, false, UpgradePolicy.HOLD);
                 return merged;
             } catch (final ToolException | ServerException stopped) {
                 // A member that finds other limits in the log records them for its next start.
@@ -388,12 +409,15 @@ final class Adoption {
             final MemberEndpoints endpoints,
             final boolean isCopy)
             throws IOException {
-        final String result = result(server, limits);
-        final List<String> lines = result.lines().toList();
-        final UUID clusterId = UUID.fromString(lines.getFirst());
+        final State state = State.load(server, limits);
+        final UUID clusterId = state.clusterId();
+        // Members cannot detect a restore later, as a server does, so its safeguards must take effect now.
+        final UpgradePolicy upgrade = isCopy && state.level() < SAFE_RESTORE_LEVEL
+                ? settings.constant(Key.UPGRADE_LEVEL, UpgradePolicy.values())
+                : UpgradePolicy.HOLD;
         final Path first = OwnerOnly.createDirectory(work.resolve("first"));
-        TemporaryMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server, isCopy);
-        requireSame(first, Long.parseLong(lines.get(1)), lines.get(2));
+        TemporaryMember.saveState(first, settings.with(limitsOf(limits)), clusterId, server, isCopy, upgrade);
+        requireSame(first, state.position(), state.hash());
         ClusterIdentity.restored(clusterId).write(new LogFiles(first));
         final Secrets secrets = secrets();
         MemberFiles.write(
@@ -412,7 +436,7 @@ final class Adoption {
             certificates.copyToServer(directory, member);
         }
         certificates.copyShared(prepared, configuration.tlsConnect(), secrets);
-        return result;
+        return upgrade == UpgradePolicy.HOLD ? state.result() : state.result() + state.level() + '\n';
     }
 
     /** Verifies that the first member's directory has a valid snapshot with the expected position and state hash. */
@@ -430,11 +454,21 @@ final class Adoption {
         }
     }
 
-    /** Loads a server directory, and returns its cluster UUID, log position and state hash, one on each line. */
-    private static String result(final Path server, final Limits limits) {
-        try (Engine engine = FirstState.load(server, limits)) {
-            return new UUID(engine.clusterHigh(), engine.clusterLow()) + "\n" + engine.position() + '\n'
-                    + HexFormat.of().toHexDigits(engine.stateHash()) + '\n';
+    /** Identifies the state in a server directory. */
+    private record State(UUID clusterId, long position, String hash, int level) {
+        static State load(final Path server, final Limits limits) {
+            try (Engine engine = FirstState.load(server, limits)) {
+                return new State(
+                        new UUID(engine.clusterHigh(), engine.clusterLow()),
+                        engine.position(),
+                        HexFormat.of().toHexDigits(engine.stateHash()),
+                        engine.level());
+            }
+        }
+
+        /** Returns the first three lines of the result file. A fourth has the old feature level, if it was raised. */
+        String result() {
+            return clusterId + "\n" + position + '\n' + hash + '\n';
         }
     }
 
@@ -517,6 +551,7 @@ final class Adoption {
                 result.getFirst(),
                 Long.parseLong(result.get(1)),
                 result.get(2),
+                result.size() > 3 ? Integer.valueOf(result.get(3)) : null,
                 directories,
                 configuration.notCopiedTo(directories),
                 directories.stream()

@@ -5,11 +5,13 @@ import io.stowage.codecs.Role;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.ToolException;
+import io.stowage.server.UpgradePolicy;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -51,13 +53,15 @@ final class TemporaryMember {
      * @param first the server directory to load the initial state from, or null if {@code directory} already has a
      *     state.
      * @param isCopy whether the state may be outdated, so that chunks may have registered since it was written.
+     * @param upgrade whether the feature level may rise; overrides the settings.
      */
     static void saveState(
             final Path directory,
             final Settings settings,
             final UUID clusterId,
             final @Nullable Path first,
-            final boolean isCopy) {
+            final boolean isCopy,
+            final UpgradePolicy upgrade) {
         final Map<Key, @Nullable String> own = new EnumMap<>(Key.class);
         own.put(Key.SERVER_CLUSTER_ID, clusterId.toString());
         own.put(Key.CLUSTER_MEMBERS, NUMBER + "=localhost:" + freePorts());
@@ -69,6 +73,7 @@ final class TemporaryMember {
         own.put(Key.SERVER_CPUS, "");
         final ClusterMemberContext context = ServerSettings.memberContext(
                         settings.withoutListeners().with(own), directory, NUMBER)
+                .upgradePolicy(upgrade)
                 .firstState(first)
                 .firstStateIsCopy(isCopy);
         try (ClusterMember member = ClusterMember.launch(context)) {
@@ -76,6 +81,9 @@ final class TemporaryMember {
             if (member.position() == 0) {
                 beginState(member);
             }
+            // A journal without an entry does not record its position. The next tick adds one, if nothing else has.
+            final long loadedPosition = new SnapshotStore(directory).newestPosition();
+            await(member, () -> member.position() > loadedPosition);
             await(member, member::takeSnapshot);
             await(member, () -> member.snapshotCount() > 0);
         }
