@@ -18,7 +18,6 @@ import org.agrona.ErrorHandler;
  * the shared memory files of ordinary users when they log out.
  */
 public final class MediaFilesWatch implements AutoCloseable {
-    private static final String THREAD_NAME = "stowage-media-watch";
     private static final long CHECK_INTERVAL_MS = 250;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
@@ -33,11 +32,11 @@ public final class MediaFilesWatch implements AutoCloseable {
         this.file = new File(directory, CncFileDescriptor.CNC_FILE);
         this.errorHandler = errorHandler;
         this.identities = identities(file.toPath());
-        this.task = new PeriodicTask(THREAD_NAME, intervalMs, this::check, errorHandler);
+        this.task = PeriodicTask.shared(intervalMs, this::check, errorHandler);
     }
 
     /**
-     * Starts a thread that reports a fatal error to the handler if the files in a running media driver's directory are
+     * Starts a task that reports a fatal error to the handler if the files in a running media driver's directory are
      * deleted or replaced.
      */
     static MediaFilesWatch start(final String directory, final ErrorHandler errorHandler) {

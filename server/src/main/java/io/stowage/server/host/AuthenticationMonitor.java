@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports authentication problems to the log and to {@code stowage health}: refused clients, expiring or unloadable
- * credentials, and listeners without secrets on a multi-user machine. A dedicated thread writes the log and reads the
+ * credentials, and listeners without secrets on a multi-user machine. A background task writes the log and reads the
  * accounts file, so that listeners never wait for the disk, however many connections they refuse.
  */
 public final class AuthenticationMonitor implements AutoCloseable {
@@ -54,7 +54,7 @@ public final class AuthenticationMonitor implements AutoCloseable {
 
     AuthenticationMonitor(final SessionContext sessions, final ErrorHandler errorHandler) {
         this.sessions = sessions;
-        this.task = new PeriodicTask("stowage-doors", CHECK_INTERVAL_MS, this::check, errorHandler);
+        this.task = PeriodicTask.shared(CHECK_INTERVAL_MS, this::check, errorHandler);
     }
 
     AuthenticationMonitor start() {

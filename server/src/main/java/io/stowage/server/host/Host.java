@@ -20,7 +20,7 @@ import io.stowage.server.files.OwnerOnly;
 import io.stowage.server.http.Route;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalFailedException;
-import io.stowage.server.lifecycle.DiskFailureWatch;
+import io.stowage.server.lifecycle.DiskProbe;
 import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.lifecycle.HeapWatch;
@@ -68,7 +68,7 @@ public final class Host {
     private @Nullable AdminServer admin;
     private @Nullable AuditLog auditLog;
     private Map<String, Route> pages = Map.of();
-    private volatile @Nullable DiskFailureWatch probe;
+    private volatile @Nullable DiskProbe probe;
     private volatile @Nullable ServerSummary summary;
     private volatile boolean isClosing;
 
@@ -132,7 +132,7 @@ public final class Host {
             throw diskFaults.failure(new ServerException("no space for " + ServerErrorLog.FILE));
         }
         errors.log(keep(ServerErrorLog.open(ctx.directory(), ctx.journal().epochClock())));
-        probe = keep(DiskFailureWatch.start(ctx.directory(), errors));
+        probe = keep(DiskProbe.start(ctx.directory(), errors));
         keep(authenticationMonitor.start());
         if (ctx.tlsEndpoint() != null) {
             status.enableEventHistory();
@@ -173,17 +173,17 @@ public final class Host {
                         + StallWatch.TIMEOUTS_UNTIL_STOP * timeoutMs + " ms; check the disk")));
         status.stalledAt(
                 () -> stalls.isStalled() ? "the engine's thread, which is blocked; check the disk" : checks.cause());
-        repeat("stowage-stall-watch", Math.ceilDiv(timeoutMs, StallWatch.CHECKS_PER_TIMEOUT), () -> {
+        final Runnable watchdog = () -> {
             stalls.check();
             checks.check(isClosing || stalls.isStalled() || isBusy.getAsBoolean());
-        });
-        repeat("stowage-disk-space", SPACE_CHECK_INTERVAL_MS, disk::reclaim);
-        repeat("stowage-heap-watch", 5_000, HeapWatch::check);
-        repeat("stowage-backup-time", 1_000, () -> HostDirectory.saveBackupTime(ctx.directory(), status.storage));
+        };
+        repeat(new PeriodicTask("stowage-stall-watch", Math.ceilDiv(timeoutMs, StallWatch.CHECKS_PER_TIMEOUT), watchdog, errors));
+        repeat(PeriodicTask.shared(SPACE_CHECK_INTERVAL_MS, disk::reclaim, errors));
+        repeat(PeriodicTask.shared(5_000, HeapWatch::check, errors));
+        repeat(PeriodicTask.shared(1_000, () -> HostDirectory.saveBackupTime(ctx.directory(), status.storage), errors));
     }
 
-    private void repeat(final String threadName, final long intervalMs, final Runnable work) {
-        final PeriodicTask task = new PeriodicTask(threadName, intervalMs, work, errors);
+    private void repeat(final PeriodicTask task) {
         keep(() -> task.close(TASK_CLOSE_TIMEOUT_MS));
         task.start();
     }
@@ -202,7 +202,7 @@ public final class Host {
         if (!CommonContext.newCncFile(media).exists()) {
             return MediaFilesWatch.removed(media);
         }
-        final DiskFailureWatch current = probe;
+        final DiskProbe current = probe;
         if (current != null && current.isUnresponsive()) {
             return new HostFailedException(
                     "a flush to the disk of " + ctx.directory() + " has not completed in time, and " + symptom, null);
@@ -227,6 +227,11 @@ public final class Host {
 
     public ServingChecks checks() {
         return checks;
+    }
+
+    /** Returns the probe of the disk, which {@link #openMonitoring} starts. */
+    public DiskProbe diskProbe() {
+        return Objects.requireNonNull(probe);
     }
 
     public DiskSpace disk() {

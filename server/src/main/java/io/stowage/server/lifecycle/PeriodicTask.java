@@ -2,22 +2,29 @@ package io.stowage.server.lifecycle;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a task periodically on its own daemon thread, until closed. An exception goes to the error handler and does not
- * prevent later runs.
+ * Runs a task periodically, until closed. An exception goes to the error handler and does not prevent later runs.
+ *
+ * <p>Most tasks are {@link #shared}. A watchdog, or a task that must run as soon as it is woken, has its own daemon
+ * thread, so that no other task can delay it.
  */
 public final class PeriodicTask {
     private final long intervalMs;
     private final Runnable task;
     private final ErrorHandler errorHandler;
     private final Semaphore wakeUps = new Semaphore(0);
-    private final Thread thread;
+    private final ReentrantLock running = new ReentrantLock();
+    private final Consumer<PeriodicTask> starter;
+    private volatile @Nullable Thread ownThread;
     private volatile boolean isEnded;
 
     /**
-     * Creates the periodic task without starting it.
+     * Creates a task with its own thread, without starting it.
      *
      * @param intervalMs the delay before the first run and between runs.
      * @param task the work, which may call {@link #pause} and {@link #end}.
@@ -25,16 +32,36 @@ public final class PeriodicTask {
      */
     public PeriodicTask(
             final String threadName, final long intervalMs, final Runnable task, final ErrorHandler errorHandler) {
+        this(created -> created.startThread(threadName), intervalMs, task, errorHandler);
+    }
+
+    PeriodicTask(final SharedThreads threads, final long intervalMs, final Runnable task, final ErrorHandler errorHandler) {
+        this(created -> threads.add(created, intervalMs), intervalMs, task, errorHandler);
+    }
+
+    private PeriodicTask(final Consumer<PeriodicTask> starter, final long intervalMs, final Runnable task, final ErrorHandler errorHandler) {
+        this.starter = starter;
         this.intervalMs = intervalMs;
         this.task = task;
         this.errorHandler = errorHandler;
-        this.thread = new Thread(this::run, threadName);
-        thread.setDaemon(true);
     }
 
-    /** Starts the thread. Call only once. */
+    /**
+     * Creates a task for the {@link SharedThreads}, without starting it. It may block or {@link #pause}. Its runs never
+     * overlap, and each sees the writes of the last. The interval is rounded up to a multiple of 100 ms, and
+     * {@link #wake} does not shorten it.
+     */
+    public static PeriodicTask shared(final long intervalMs, final Runnable task, final ErrorHandler errorHandler) {
+        return new PeriodicTask(SharedThreads.OF_PROCESS, intervalMs, task, errorHandler);
+    }
+
+    /** Starts the task. Call only once. */
     public void start() {
-        thread.start();
+        starter.accept(this);
+    }
+
+    private void startThread(final String name) {
+        ownThread = Thread.ofPlatform().daemon().name(name).start(this::run);
     }
 
     /** Cuts short the current sleep, or the next one if the task is running. Thread-safe. */
@@ -78,11 +105,21 @@ public final class PeriodicTask {
 
     private void run() {
         while (pause(nextPauseMs())) {
-            try {
+            runOnce();
+        }
+    }
+
+    void runOnce() {
+        running.lock();
+        try {
+            // Checked under the lock, so that no run begins after close has returned.
+            if (!isEnded) {
                 task.run();
-            } catch (final Throwable e) {
-                errorHandler.onError(e);
             }
+        } catch (final Throwable e) {
+            errorHandler.onError(e);
+        } finally {
+            running.unlock();
         }
     }
 
@@ -90,7 +127,12 @@ public final class PeriodicTask {
     public void close(final long timeoutMs) {
         end();
         try {
-            thread.join(timeoutMs);
+            final Thread thread = ownThread;
+            if (thread != null) {
+                thread.join(timeoutMs);
+            } else if (running.tryLock(timeoutMs, TimeUnit.MILLISECONDS)) {
+                running.unlock();
+            }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reloads files that belong together when they change, and retries a failed load every second. It has its own thread. */
+/** Reloads files that belong together when they change, and retries a failed load every second. */
 public final class FileWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(FileWatch.class);
     private static final long CHECK_INTERVAL_MS = 1_000;
@@ -30,17 +30,17 @@ public final class FileWatch implements AutoCloseable {
      * Creates the watch without starting it.
      *
      * @param loaded the files' {@link #versions}, taken before they were first read, so that no change is missed.
-     * @param reader loads the files on the watch's thread, or throws an exception whose message says why it cannot.
+     * @param reader loads the files in the background, or throws an exception whose message says why it cannot.
      */
-    public FileWatch(final String threadName, final List<Path> files, final List<?> loaded, final Runnable reader) {
+    public FileWatch(final List<Path> files, final List<?> loaded, final Runnable reader) {
         this.files = files;
         this.reader = reader;
-        this.task = new PeriodicTask(threadName, CHECK_INTERVAL_MS, this::check, this::onFailure);
+        this.task = PeriodicTask.shared(CHECK_INTERVAL_MS, this::check, this::onFailure);
         this.loaded = loaded;
         this.seen = loaded;
     }
 
-    /** Starts the thread. Call only once. */
+    /** Starts the task. Call only once. */
     public FileWatch start() {
         task.start();
         return this;
@@ -102,7 +102,7 @@ public final class FileWatch implements AutoCloseable {
         failure = why;
     }
 
-    /** Ends the watch, and waits for its thread. */
+    /** Ends the watch, and waits for a running check. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

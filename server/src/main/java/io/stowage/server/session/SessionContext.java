@@ -153,7 +153,7 @@ public final class SessionContext {
         final Path file = secretsFile;
         return file == null
                 ? null
-                : new FileWatch("stowage-secrets", List.of(file), secretsVersion, () -> reload(file)).start();
+                : new FileWatch(List.of(file), secretsVersion, () -> reload(file)).start();
     }
 
     private void reload(final Path file) {

@@ -61,6 +61,7 @@ public final class DiskSpace {
     private final ReserveFile reserve;
 
     private volatile long snapshotBytes;
+    private volatile long unreclaimedBytes;
 
     /**
      * Creates the manager of a data directory's free space, without accessing the directory.
@@ -122,13 +123,26 @@ public final class DiskSpace {
     }
 
     /**
-     * Returns whether to take a snapshot early to free disk space. If automatic snapshots are on and space is short, it
-     * first deletes old files, and returns true if space is still short and the journal has more than one file.
+     * Returns the part of the shortfall that the last {@link #reclaim} could not free. Log retention and early snapshots
+     * act on this alone, so that the history which is cheapest to lose is deleted first.
+     */
+    public long unreclaimedBytes() {
+        if (unreclaimedBytes == 0) {
+            return 0;
+        }
+        // Waits for a pass in progress, which may free enough.
+        synchronized (this) {
+            return Math.min(unreclaimedBytes, shortfallBytes());
+        }
+    }
+
+    /**
+     * Returns whether to take a snapshot early to free disk space: automatic snapshots are on, deleting old files has
+     * not freed enough, and the journal has more than one file.
      */
     public boolean wantsJournalSnapshot() {
         return settings.isOn()
-                && shortfallBytes() > 0
-                && reclaim() > 0
+                && unreclaimedBytes() > 0
                 && JournalRetention.secondFilePosition(directory) != Long.MAX_VALUE;
     }
 
@@ -166,8 +180,9 @@ public final class DiskSpace {
      * its emergency reserve.
      */
     public synchronized long reclaim() {
+        final boolean isShort = shortfallBytes() > 0;
         try {
-            if (shortfallBytes() > 0) {
+            if (isShort) {
                 store.list().forEach(snapshot -> onSnapshot(snapshot.bytes()));
                 deleteHistory();
             }
@@ -176,8 +191,11 @@ public final class DiskSpace {
             }
         } catch (final IOException | UncheckedIOException e) {
             throw new SnapshotException("cannot reclaim disk space in " + directory + " (" + e + ")", e);
+        } finally {
+            // Also after a failure, so that the log is still purged.
+            unreclaimedBytes = isShort ? shortfallBytes() : 0;
         }
-        return shortfallBytes();
+        return unreclaimedBytes;
     }
 
     private void deleteHistory() throws IOException {
@@ -266,6 +284,7 @@ public final class DiskSpace {
      * nothing is deleted then.
      */
     private long missingBytes(final long wantedBytes) {
-        return file.getTotalSpace() == 0 ? 0 : Math.max(0, wantedBytes - freeBytes());
+        final long missingBytes = wantedBytes - freeBytes();
+        return missingBytes <= 0 || file.getTotalSpace() == 0 ? 0 : missingBytes;
     }
 }

@@ -16,13 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a snapshot on its own thread whenever the log has grown by the snapshot interval, and then deletes the
+ * Takes a snapshot in the background whenever the log has grown by the snapshot interval, and then deletes the
  * snapshots and journal files that retention no longer needs. A failure is reported and retried after another interval,
  * except for a failed flush of the journal, which is fatal.
  */
 public final class SnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotSchedule.class);
-    private static final String THREAD_NAME = "stowage-snapshot";
     private static final long CHECK_INTERVAL_MS = 200;
     private static final long EARLY_RETRY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long SURPLUS_CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
@@ -36,7 +35,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     private final BooleanSupplier isWantedEarly;
     private final ErrorHandler errors;
     private final Consumer<JournalFailedException> journalFailed;
-    private final PeriodicTask task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, this::onError);
+    private final PeriodicTask task = PeriodicTask.shared(CHECK_INTERVAL_MS, this::check, this::onError);
     private long nextPosition;
     private boolean isExpiryDue = true;
     private long nextEarlyNs = System.nanoTime();
@@ -50,11 +49,11 @@ public final class SnapshotSchedule implements AutoCloseable {
     }
 
     /**
-     * Starts the thread, which must be closed before the data directory {@code home} is unlocked.
+     * Starts the task, which must be closed before the data directory {@code home} is unlocked.
      *
      * @param position supplies the log position, and must be thread-safe.
      * @param isWantedEarly whether a snapshot is needed now, to reclaim disk space.
-     * @param journalFailed called on the schedule's thread if the journal cannot be flushed; its content on disk is
+     * @param journalFailed called in the background if the journal cannot be flushed; its content on disk is
      *     then unknown, and snapshots stop.
      */
     public SnapshotSchedule(
@@ -172,7 +171,7 @@ public final class SnapshotSchedule implements AutoCloseable {
         }
     }
 
-    /** Abandons any snapshot in progress, and waits for the thread to end. */
+    /** Abandons any snapshot in progress, and waits for a running check. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

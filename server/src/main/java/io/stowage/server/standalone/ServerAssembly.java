@@ -221,6 +221,7 @@ public final class ServerAssembly implements AutoCloseable {
         if (limits != null
                 && !journal.lostSinceClose()
                 && host.disk().isNearlyFull()
+                && host.disk().reclaim() > 0
                 && host.disk().wantsJournalSnapshot()) {
             try {
                 new SnapshotMaker(ctx.directory(), limits).make(ReplayProgress.NONE);

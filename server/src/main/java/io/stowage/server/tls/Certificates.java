@@ -66,7 +66,7 @@ final class Certificates implements AutoCloseable {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        watch = new FileWatch("stowage-tls-files", watched, FileWatch.versions(watched), this::reload);
+        watch = new FileWatch(watched, FileWatch.versions(watched), this::reload);
         try {
             loaded = read();
         } catch (final StowageException unusable) {

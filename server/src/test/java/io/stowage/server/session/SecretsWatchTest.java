@@ -31,7 +31,7 @@ class SecretsWatchTest {
         final Path file = directory.resolve("secrets");
         replace(file);
         final List<Path> files = List.of(file);
-        try (FileWatch watch = new FileWatch("watch", files, FileWatch.versions(files), () -> {
+        try (FileWatch watch = new FileWatch(files, FileWatch.versions(files), () -> {
             loaded.add(SecretsFile.read(file));
             throw new IllegalStateException("not these");
         })) {

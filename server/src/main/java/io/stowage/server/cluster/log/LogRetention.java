@@ -6,31 +6,26 @@ import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.host.Host;
 import io.stowage.server.host.HostDirectory;
-import io.stowage.server.journal.JournalException;
 import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.snapshot.DiskSpace;
-import io.stowage.server.snapshot.SnapshotException;
 import java.io.File;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.agrona.ErrorHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Purges a member's archive after each snapshot and when disk space is short, and retries if data was still in use.
- * Runs on its own thread.
  */
 public final class LogRetention implements AutoCloseable {
     /** Free space below which the archive starts no recording. Aeron's default of 128 MiB would refuse the snapshot that frees space. */
     public static final long ARCHIVE_MIN_FREE_BYTES = 1 << 20;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(LogRetention.class);
-    private static final String THREAD_NAME = "stowage-log-retention";
     private static final long CHECK_INTERVAL_MS = 200;
     private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CLOSE_TIMEOUT_MS = 20_000;
@@ -46,7 +41,6 @@ public final class LogRetention implements AutoCloseable {
     private final Supplier<AeronArchive.Context> archive;
     private final File clusterDirectory;
     private final DiskSpace disk;
-    private final ErrorHandler errors;
     private final LogPurge purge;
     private final LongSupplier snapshots;
     private final LongSupplier needed;
@@ -75,14 +69,13 @@ public final class LogRetention implements AutoCloseable {
         this.archive = archive;
         this.clusterDirectory = ctx.directory().resolve("cluster").toFile();
         this.disk = host.disk();
-        this.errors = host.errors();
         this.purge = new LogPurge(
                 ctx.directory().resolve("archive"),
                 ctx.snapshots().keep(),
                 ctx.log().keepBytes());
         this.snapshots = snapshots;
         this.needed = new SlowestFollowerPosition(clusterDirectory, isLeader);
-        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, errors);
+        this.task = PeriodicTask.shared(CHECK_INTERVAL_MS, this::check, host.errors());
     }
 
     /**
@@ -119,7 +112,7 @@ public final class LogRetention implements AutoCloseable {
         }
     }
 
-    /** Starts the thread, which must be closed before the archive. */
+    /** Starts the task, which must be closed before the archive. */
     public LogRetention start() {
         task.start();
         return this;
@@ -136,7 +129,7 @@ public final class LogRetention implements AutoCloseable {
     private void check() {
         final long nowNs = System.nanoTime();
         final long taken = snapshots.getAsLong();
-        final long shortfall = shortfallAfterJournal();
+        final long shortfall = disk.unreclaimedBytes();
         shortfallSeen = Math.min(shortfallSeen, shortfall);
         final boolean isShorter =
                 shortfall - shortfallSeen > (shortfallSeen == 0 ? 0 : ctx.log().segmentBytes() / PASSES_PER_SEGMENT);
@@ -153,19 +146,6 @@ public final class LogRetention implements AutoCloseable {
                 purge(disk.isNearlyFull() ? LogPurge.UNBOUNDED : needed.getAsLong(), shortfall, false);
         needsRetry = outcome.isHeldBack() || shortfall > 0;
         snapshotWantedAfter = outcome.wantsSnapshot() ? taken : NEVER;
-    }
-
-    /**
-     * Deletes old journal files if disk space is short, and returns how many bytes must still be freed. A failure is
-     * only reported, so that the log is still purged.
-     */
-    private long shortfallAfterJournal() {
-        try {
-            return disk.shortfallBytes() == 0 ? 0 : disk.reclaim();
-        } catch (final JournalException | SnapshotException e) {
-            errors.onError(e);
-            return disk.shortfallBytes();
-        }
     }
 
     private LogPurge.Outcome purge(final long neededPosition, final long shortfallBytes, final boolean isStarting) {

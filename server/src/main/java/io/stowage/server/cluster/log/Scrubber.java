@@ -50,7 +50,7 @@ public final class Scrubber implements AutoCloseable {
         this.files = files;
         this.host = host;
         archive = new ArchiveCheck(files, aeron.countersReader(), this::throttle);
-        task = new PeriodicTask("stowage-scrub", TICK_MS, () -> tick(host.status().storage), host.errors());
+        task = PeriodicTask.shared(TICK_MS, () -> tick(host.status().storage), host.errors());
         task.start();
     }
 

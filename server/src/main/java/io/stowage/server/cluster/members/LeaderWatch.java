@@ -15,10 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the time since which a member has had no leader, in a file in its Aeron directory. Such a member answers no
- * clients, so command-line tools on its machine read the file instead. Runs on its own thread.
+ * clients, so command-line tools on its machine read the file instead.
  */
 public final class LeaderWatch implements AutoCloseable {
-    private static final String THREAD_NAME = "stowage-leader-watch";
     private static final String FILE = "no-leader-since";
     private static final long CHECK_INTERVAL_MS = 250;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
@@ -31,11 +30,11 @@ public final class LeaderWatch implements AutoCloseable {
     private LeaderWatch(final String aeronDirectory, final BooleanSupplier hasLeader, final ErrorHandler errorHandler) {
         this.file = Path.of(aeronDirectory, FILE);
         this.hasLeader = hasLeader;
-        this.task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, errorHandler);
+        this.task = PeriodicTask.shared(CHECK_INTERVAL_MS, this::check, errorHandler);
     }
 
     /**
-     * Starts a thread that keeps a file in the Aeron directory with the time since which the member has had no leader.
+     * Starts a task that keeps a file in the Aeron directory with the time since which the member has had no leader.
      * Close it before the media driver.
      */
     public static LeaderWatch start(

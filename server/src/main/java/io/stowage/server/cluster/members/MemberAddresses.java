@@ -45,9 +45,7 @@ public final class MemberAddresses implements AutoCloseable {
     private final AddressCache cache;
     private final Path directory;
     private final Set<String> failing = new HashSet<>();
-    private final PeriodicTask task = new PeriodicTask(
-            "stowage-addresses",
-            INTERVAL_MS,
+    private final PeriodicTask task = PeriodicTask.shared(INTERVAL_MS,
             this::refresh,
             error -> LOGGER.warn("the members' addresses were not refreshed: {}", error.toString()));
     private Map<String, InetAddress> stored;

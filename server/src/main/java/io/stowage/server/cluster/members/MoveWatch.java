@@ -18,11 +18,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Stops a member when a new member list assigns it another address. The others will contact it there, and its
  * replacement must not find it still running. A leader stops only once enough other members are reachable to elect a
- * successor immediately. Runs on its own thread.
+ * successor immediately.
  */
 public final class MoveWatch implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MoveWatch.class);
-    private static final String THREAD_NAME = "stowage-move-watch";
     private static final long CHECK_INTERVAL_MS = 200;
     /** The delay before stopping, so that the client that set the list gets its reply. */
     private static final long LINGER_MS = 500;
@@ -38,7 +37,7 @@ public final class MoveWatch implements AutoCloseable {
     private final Consumer<String> onMoved;
     private final String startedWith;
     private final @Nullable InetAddress startedAt;
-    private final PeriodicTask task = new PeriodicTask(THREAD_NAME, CHECK_INTERVAL_MS, this::check, this::onError);
+    private final PeriodicTask task = PeriodicTask.shared(CHECK_INTERVAL_MS, this::check, this::onError);
     private int blockedChecks;
 
     /**
@@ -172,7 +171,7 @@ public final class MoveWatch implements AutoCloseable {
         }
     }
 
-    /** Stops watching for a change of this member's host, even if one is pending, and waits for the thread to end. */
+    /** Stops watching for a change of this member's host, even if one is pending, and waits for a running check. */
     @Override
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);

@@ -13,7 +13,7 @@ import org.agrona.concurrent.status.CountersReader;
 
 /**
  * Detects whether a follower receives its leader's heartbeats, and whether a member in an election can reach a
- * majority. Runs on its own thread.
+ * majority.
  *
  * <p>Aeron Cluster exposes neither. But each peer sends on its own image of the consensus stream: a leader its
  * heartbeats, and a canvassing member its log position. This class therefore checks that the media driver's counters of
@@ -55,7 +55,7 @@ public final class PeerWatch implements AutoCloseable {
         peerTimeoutNs = ctx.elections().electionTimeoutNs();
         leaderTimeoutNs =
                 Math.min(peerTimeoutNs, MISSED_HEARTBEATS * ctx.elections().heartbeatIntervalNs());
-        task = new PeriodicTask("stowage-peer-watch", CHECK_INTERVAL_MS, this::check, errorHandler);
+        task = PeriodicTask.shared(CHECK_INTERVAL_MS, this::check, errorHandler);
     }
 
     /** Starts the watch. The member's media driver must be running. */

@@ -7,6 +7,7 @@ import io.stowage.server.HostFailedException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.config.Key;
 import io.stowage.server.host.Host;
+import io.stowage.server.lifecycle.DiskProbe;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.tls.TlsListener;
 import java.util.List;
@@ -43,7 +44,8 @@ public final class StatusExchange implements AutoCloseable {
     private final @Nullable TlsListener tls;
     private final BooleanSupplier isEncrypted;
     private final String serverName;
-    private final DiskProbe disk;
+    private final DiskProbe probe;
+    private final LogDisk disk;
     private final PeriodicTask task;
     private volatile @Nullable StatusChannel channel;
     private long nextReportNs = System.nanoTime();
@@ -63,7 +65,8 @@ public final class StatusExchange implements AutoCloseable {
         isEncrypted = host.status()::requiresEncryption;
         final String configured = ctx.config().text(Key.TLS_MEMBER_NAME).strip();
         serverName = configured.isEmpty() ? ctx.members().member(ctx.memberId()).host() : configured;
-        disk = new DiskProbe(ctx.directory(), host.errors());
+        probe = host.diskProbe();
+        disk = new LogDisk(ctx.directory());
         task = new PeriodicTask("stowage-member-status", POLL_INTERVAL_MS, this::exchange, host.errors());
     }
 
@@ -78,7 +81,7 @@ public final class StatusExchange implements AutoCloseable {
             final BooleanSupplier isJoined,
             final LongSupplier logPosition) {
         final StatusExchange exchange = new StatusExchange(ctx, host, statuses, isJoined, logPosition);
-        exchange.disk.start();
+        exchange.probe.measureWith(exchange.disk);
         exchange.task.start();
         return exchange;
     }
@@ -122,7 +125,7 @@ public final class StatusExchange implements AutoCloseable {
                 tls != null && !tls.isCertifiedFor(serverName),
                 disk.possibleLossMs(),
                 isEncrypted.getAsBoolean());
-        final long blockedNs = disk.blockedNs(nowNs);
+        final long blockedNs = probe.blockedNs(nowNs);
         if (blockedNs / LIVENESS_TIMEOUTS_TO_EXIT > ctx.media().livenessTimeoutNs()) {
             task.end();
             throw new HostFailedException(

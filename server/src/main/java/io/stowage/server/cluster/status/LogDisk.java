@@ -1,58 +1,47 @@
 package io.stowage.server.cluster.status;
 
 import io.stowage.server.cluster.log.LossMarker;
-import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.lifecycle.DiskProbe;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.CloseHelper;
-import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures a member's free space and flush latency, on a separate thread because disk access may hang. Any thread may
- * read the results.
+ * What a member reports about its disk: free space, flush latency and a possible loss of entries. The host's
+ * {@link DiskProbe} runs the measurement, and any thread may read the results.
  */
-final class DiskProbe implements AutoCloseable {
-    private static final Logger LOGGER = LoggerFactory.getLogger(DiskProbe.class);
-    private static final long INTERVAL_MS = 1_000;
+final class LogDisk implements DiskProbe.Measurement, AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(LogDisk.class);
     private static final long CLOSE_TIMEOUT_MS = 1_000;
 
     private final Path directory;
-    private final FlushLatency latency = new FlushLatency(TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS));
+    private final FlushLatency latency = new FlushLatency(TimeUnit.MILLISECONDS.toNanos(DiskProbe.INTERVAL_MS));
     private final ByteBuffer content = ByteBuffer.allocate(Long.BYTES);
-    private final PeriodicTask task;
+    private final ReentrantLock measuring = new ReentrantLock();
     private volatile @Nullable FileChannel file;
     private volatile long freeBytes;
     private volatile long possibleLossMs;
-    private volatile boolean isProbing;
-    private volatile long probedNs;
+    private volatile boolean isClosed;
+    private boolean isOnDataDisk;
     private boolean hasFailed;
 
-    DiskProbe(final Path directory, final ErrorHandler errorHandler) {
+    LogDisk(final Path directory) {
         this.directory = directory;
-        task = new PeriodicTask("stowage-disk-probe", INTERVAL_MS, this::probe, errorHandler);
-    }
-
-    void start() {
         readDirectory();
-        task.wake();
-        task.start();
     }
 
     FlushLatency latency() {
         return latency;
-    }
-
-    /** Returns how long the current probe has been waiting for the disk, or 0 if none is running. */
-    long blockedNs(final long nowNs) {
-        return isProbing ? nowNs - probedNs : 0;
     }
 
     long freeBytes() {
@@ -63,25 +52,43 @@ final class DiskProbe implements AutoCloseable {
         return possibleLossMs;
     }
 
-    private void probe() {
-        probedNs = System.nanoTime();
-        isProbing = true;
+    @Override
+    public boolean run() {
+        measuring.lock();
+        try {
+            return !isClosed && measure();
+        } finally {
+            measuring.unlock();
+            if (isClosed) {
+                CloseHelper.quietClose(file);
+            }
+        }
+    }
+
+    private boolean measure() {
         // Reads can hang too, so they are timed with the flush.
         latency.begin(System.nanoTime());
         readDirectory();
+        final boolean isWritable = Files.isWritable(directory);
         try {
             flush();
             latency.complete(System.nanoTime());
             hasFailed = false;
+            return isWritable && isOnDataDisk;
         } catch (final IOException e) {
-            if (!hasFailed && !task.isEnded()) {
+            if (!hasFailed && !isClosed) {
                 LOGGER.warn("a test flush in {} failed, and is retried: {}", directory, e.toString());
             }
             hasFailed = true;
+            return false;
         }
-        isProbing = false;
-        if (task.isEnded()) {
-            CloseHelper.quietClose(file);
+    }
+
+    private boolean sharesDataDisk(final Path archive) {
+        try {
+            return Files.getAttribute(archive, "unix:dev").equals(Files.getAttribute(directory, "unix:dev"));
+        } catch (final IOException | UnsupportedOperationException unknown) {
+            return false;
         }
     }
 
@@ -96,8 +103,10 @@ final class DiskProbe implements AutoCloseable {
         FileChannel open = file;
         if (open == null) {
             // Probe in the archive directory, because the replicated log may be on its own disk.
+            final Path archive = directory.resolve("archive");
+            isOnDataDisk = sharesDataDisk(archive);
             open = FileChannel.open(
-                    directory.resolve("archive").resolve("flush-probe"),
+                    archive.resolve("flush-probe"),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
@@ -107,12 +116,17 @@ final class DiskProbe implements AutoCloseable {
         open.force(false);
     }
 
-    /** Stops the probe. A hanging probe is left to close the file itself, because closing waits for the flush. */
+    /** Stops measuring. A hanging probe is left to close the file itself, because closing waits for the flush. */
     @Override
     public void close() {
-        task.close(CLOSE_TIMEOUT_MS);
-        if (!isProbing) {
-            CloseHelper.quietClose(file);
+        isClosed = true;
+        try {
+            if (measuring.tryLock(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                measuring.unlock();
+                CloseHelper.quietClose(file);
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }
