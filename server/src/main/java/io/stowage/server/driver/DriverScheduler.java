@@ -29,6 +29,12 @@ import org.jspecify.annotations.Nullable;
  * after traffic. Other processes publish through shared memory, so the driver polls while one is connected.
  */
 public final class DriverScheduler implements DriverIdleStrategy {
+    /** The consensus module checks its timers this often per heartbeat interval; see also {@link HeartbeatTimes}. */
+    public static final int CHECKS_PER_HEARTBEAT = 4;
+
+    /** A member is idle after this long without traffic. By then a peer has asked again for a last frame that was lost. */
+    private static final long IDLE_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(150);
+
     private static final int LOG_STREAM = ConsensusModule.Configuration.logStreamId();
     private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();
     private static final int INGRESS_STREAM = AeronCluster.Configuration.ingressStreamId();
@@ -52,6 +58,7 @@ public final class DriverScheduler implements DriverIdleStrategy {
     private final Wakeups wakeups;
     private final Sleeper sleeper;
     private final int backgroundStream;
+    private final HeartbeatTimes heartbeats = new HeartbeatTimes(System.nanoTime());
     private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable DriverInternals driver;
 
@@ -100,6 +107,9 @@ public final class DriverScheduler implements DriverIdleStrategy {
 
     @Override
     public void onReceived(final int streamId) {
+        if (streamId == CONSENSUS_STREAM) {
+            heartbeats.onReceived(System.nanoTime());
+        }
         onData(streamId);
         if (streamId == CONSENSUS_STREAM || streamId == INGRESS_STREAM) {
             hasConsensusData = true;
@@ -112,6 +122,9 @@ public final class DriverScheduler implements DriverIdleStrategy {
 
     @Override
     public void onSent(final int streamId) {
+        if (streamId == CONSENSUS_STREAM) {
+            heartbeats.onSent(System.nanoTime());
+        }
         onData(streamId);
         hasSent = true;
     }
@@ -195,14 +208,20 @@ public final class DriverScheduler implements DriverIdleStrategy {
 
     private void runLocked(final DriverInternals running, final boolean hasOutput, final long maxSleepNs) {
         boolean isReadable = hasSent;
+        boolean isHeartbeatDue = false;
         if (!hasOutput) {
-            isReadable = wakeups.consensus().beginSleep(running.wakeUp()) && awaitData(running, maxSleepNs);
+            final boolean isIdle = quietNs() >= IDLE_AFTER_NS;
+            final long beganNs = System.nanoTime();
+            final long sleepNs = isIdle ? heartbeats.sleepNs(beganNs, maxSleepNs) : maxSleepNs;
+            isReadable = wakeups.consensus().beginSleep(running.wakeUp()) && awaitData(running, sleepNs);
             wakeups.consensus().endSleep();
+            isHeartbeatDue = isIdle && heartbeats.becameDue(beganNs, System.nanoTime(), maxSleepNs);
         }
         hasSent = sleeper.endSleep() || hasOutput;
         sendBurst(running);
         final long nowNs = System.nanoTime();
-        if (nowNs - cycleNs >= CYCLE_INTERVAL_NS) {
+        // The module's heartbeat goes first. The driver would otherwise send an empty one of its own just before it.
+        if (nowNs - cycleNs >= CYCLE_INTERVAL_NS && !isHeartbeatDue) {
             cycleNs = nowNs;
             running.runCycle();
         } else if (isReadable) {

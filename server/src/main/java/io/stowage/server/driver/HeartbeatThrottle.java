@@ -1,6 +1,7 @@
 package io.stowage.server.driver;
 
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.stowage.server.encryption.MemberStreams;
 import java.nio.ByteBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -22,7 +23,8 @@ public final class HeartbeatThrottle {
 
     /**
      * Counts an outgoing Aeron heartbeat, and returns whether to drop it. Once a stream is idle, its first ten
-     * heartbeats are sent, then every tenth. Returns false for any other datagram.
+     * heartbeats are sent (of the status stream, only the first), then every tenth.
+     * Returns false for any other datagram.
      */
     public boolean isSuppressed(final ByteBuffer datagram) {
         if (datagram.remaining() != DataHeaderFlyweight.HEADER_LENGTH) {
@@ -39,7 +41,9 @@ public final class HeartbeatThrottle {
             stream.heartbeats = 0;
         }
         stream.heartbeats++;
-        return stream.heartbeats > EVERY && stream.heartbeats % EVERY != 0;
+        // The next status report soon reveals the loss of the last, and no client waits for either.
+        final int unthrottled = header.streamId() == MemberStreams.STATUS ? 1 : EVERY;
+        return stream.heartbeats > unthrottled && stream.heartbeats % EVERY != 0;
     }
 
     void forget(final int sessionId) {

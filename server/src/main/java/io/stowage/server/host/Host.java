@@ -20,8 +20,8 @@ import io.stowage.server.files.OwnerOnly;
 import io.stowage.server.http.Route;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalFailedException;
-import io.stowage.server.lifecycle.DiskProbe;
 import io.stowage.server.lifecycle.DiskFaults;
+import io.stowage.server.lifecycle.DiskProbe;
 import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.lifecycle.HeapWatch;
 import io.stowage.server.lifecycle.PeriodicTask;
@@ -177,7 +177,8 @@ public final class Host {
             stalls.check();
             checks.check(isClosing || stalls.isStalled() || isBusy.getAsBoolean());
         };
-        repeat(new PeriodicTask("stowage-stall-watch", Math.ceilDiv(timeoutMs, StallWatch.CHECKS_PER_TIMEOUT), watchdog, errors));
+        repeat(new PeriodicTask(
+                "stowage-stall-watch", Math.ceilDiv(timeoutMs, StallWatch.CHECKS_PER_TIMEOUT), watchdog, errors));
         repeat(PeriodicTask.shared(SPACE_CHECK_INTERVAL_MS, disk::reclaim, errors));
         repeat(PeriodicTask.shared(5_000, HeapWatch::check, errors));
         repeat(PeriodicTask.shared(1_000, () -> HostDirectory.saveBackupTime(ctx.directory(), status.storage), errors));

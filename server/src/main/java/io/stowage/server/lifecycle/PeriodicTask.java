@@ -35,11 +35,16 @@ public final class PeriodicTask {
         this(created -> created.startThread(threadName), intervalMs, task, errorHandler);
     }
 
-    PeriodicTask(final SharedThreads threads, final long intervalMs, final Runnable task, final ErrorHandler errorHandler) {
+    PeriodicTask(
+            final SharedThreads threads, final long intervalMs, final Runnable task, final ErrorHandler errorHandler) {
         this(created -> threads.add(created, intervalMs), intervalMs, task, errorHandler);
     }
 
-    private PeriodicTask(final Consumer<PeriodicTask> starter, final long intervalMs, final Runnable task, final ErrorHandler errorHandler) {
+    private PeriodicTask(
+            final Consumer<PeriodicTask> starter,
+            final long intervalMs,
+            final Runnable task,
+            final ErrorHandler errorHandler) {
         this.starter = starter;
         this.intervalMs = intervalMs;
         this.task = task;

@@ -38,11 +38,12 @@ public final class ServingChecks {
 
     /** Returns the first stalled stage, or an empty string. Thread-safe. */
     public String cause() {
-        return stages.stream()
-                .filter(stage -> stage.any().isStalled())
-                .map(Stage::cause)
-                .findFirst()
-                .orElse("");
+        for (final Stage stage : stages) {
+            if (stage.any().isStalled()) {
+                return stage.cause();
+            }
+        }
+        return "";
     }
 
     /** Returns whether a leader should hand over. Thread-safe. */

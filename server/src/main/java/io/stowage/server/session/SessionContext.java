@@ -151,9 +151,7 @@ public final class SessionContext {
     /** Starts to reload the secrets file whenever it changes. Returns the watch to close, or null without a file. */
     public @Nullable FileWatch watchSecrets() {
         final Path file = secretsFile;
-        return file == null
-                ? null
-                : new FileWatch(List.of(file), secretsVersion, () -> reload(file)).start();
+        return file == null ? null : new FileWatch(List.of(file), secretsVersion, () -> reload(file)).start();
     }
 
     private void reload(final Path file) {

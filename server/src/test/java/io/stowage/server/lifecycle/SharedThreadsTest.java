@@ -72,7 +72,8 @@ class SharedThreadsTest {
         final Semaphore otherRuns = new Semaphore(0);
         final PeriodicTask failing = PeriodicTask.shared(1, SharedThreadsTest::fail, errors);
         final PeriodicTask other = PeriodicTask.shared(1, otherRuns::release, errors);
-        final PeriodicTask watchdog = new PeriodicTask("watchdog", 1, new StallWatch(() -> 0, stops::release)::check, errors);
+        final PeriodicTask watchdog =
+                new PeriodicTask("watchdog", 1, new StallWatch(() -> 0, stops::release)::check, errors);
         try {
             failing.start();
             blocked.acquire();

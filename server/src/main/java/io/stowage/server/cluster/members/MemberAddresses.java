@@ -45,7 +45,8 @@ public final class MemberAddresses implements AutoCloseable {
     private final AddressCache cache;
     private final Path directory;
     private final Set<String> failing = new HashSet<>();
-    private final PeriodicTask task = PeriodicTask.shared(INTERVAL_MS,
+    private final PeriodicTask task = PeriodicTask.shared(
+            INTERVAL_MS,
             this::refresh,
             error -> LOGGER.warn("the members' addresses were not refreshed: {}", error.toString()));
     private Map<String, InetAddress> stored;

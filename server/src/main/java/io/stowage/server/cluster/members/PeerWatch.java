@@ -8,7 +8,9 @@ import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
@@ -26,12 +28,14 @@ public final class PeerWatch implements AutoCloseable {
     private static final long CHECK_INTERVAL_MS = 100;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
     private static final int MISSED_HEARTBEATS = 5;
+    private static final long SEARCH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final CountersReader counters;
     private final int streamId = ConsensusModule.Configuration.consensusStreamId();
     private final int majority;
     private final long leaderTimeoutNs;
     private final long peerTimeoutNs;
+    private final IntArrayList watchedIds = new IntArrayList();
     private final PeriodicTask task;
 
     /** The progress of each incoming Aeron consensus stream (one image per peer), by counter ID. */
@@ -40,6 +44,7 @@ public final class PeerWatch implements AutoCloseable {
     private Map<Integer, Image> found = new HashMap<>();
     private long nowNs = System.nanoTime();
     private long notCanvassingAtNs = nowNs;
+    private long searchedAtNs = nowNs;
     private long electionState;
     private long termId;
 
@@ -83,13 +88,17 @@ public final class PeerWatch implements AutoCloseable {
 
     private void check() {
         nowNs = System.nanoTime();
+        // Searching all counters is costly, and a new one matters little while the known ones show heartbeats.
+        if (electionState != ElectionState.CLOSED.code()
+                || countActiveWithin(leaderTimeoutNs / 2) == 0
+                || nowNs - searchedAtNs >= SEARCH_INTERVAL_NS) {
+            searchCounters();
+        }
         electionState = ElectionState.INIT.code();
         termId = NO_TERM;
         found = new HashMap<>();
-        // Not forEach, which makes a string of each label.
-        for (int id = 0;
-                id <= counters.maxCounterId() && counters.getCounterState(id) != CountersReader.RECORD_UNUSED;
-                id++) {
+        for (int i = 0; i < watchedIds.size(); i++) {
+            final int id = watchedIds.getInt(i);
             if (counters.getCounterState(id) == CountersReader.RECORD_ALLOCATED) {
                 onCounter(id, counters.getCounterTypeId(id));
             }
@@ -102,6 +111,22 @@ public final class PeerWatch implements AutoCloseable {
                 ? termId
                 : NO_TERM;
         lacksMajority = nowNs - notCanvassingAtNs >= peerTimeoutNs && 1 + countActiveWithin(peerTimeoutNs) < majority;
+    }
+
+    private void searchCounters() {
+        searchedAtNs = nowNs;
+        watchedIds.clear();
+        // Not forEach, which makes a string of each label.
+        for (int id = 0;
+                id <= counters.maxCounterId() && counters.getCounterState(id) != CountersReader.RECORD_UNUSED;
+                id++) {
+            final int typeId = counters.getCounterTypeId(id);
+            if (typeId == AeronCounters.CLUSTER_ELECTION_STATE_TYPE_ID
+                    || typeId == AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID
+                    || typeId == AeronCounters.DRIVER_RECEIVER_HWM_TYPE_ID) {
+                watchedIds.addInt(id);
+            }
+        }
     }
 
     private void onCounter(final int id, final int typeId) {
@@ -122,9 +147,13 @@ public final class PeerWatch implements AutoCloseable {
     }
 
     private long countActiveWithin(final long windowNs) {
-        return images.values().stream()
-                .filter(image -> nowNs - image.advancedAtNs() < windowNs)
-                .count();
+        long count = 0;
+        for (final Image image : images.values()) {
+            if (nowNs - image.advancedAtNs() < windowNs) {
+                count++;
+            }
+        }
+        return count;
     }
 
     @Override

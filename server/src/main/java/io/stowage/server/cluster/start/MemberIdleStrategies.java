@@ -27,9 +27,6 @@ import org.agrona.concurrent.IdleStrategy;
  * other than the default {@code server.idle} and {@code media.threading}, they poll instead.
  */
 final class MemberIdleStrategies {
-    /** The consensus module checks its timers this often per heartbeat interval. */
-    private static final int CHECKS_PER_HEARTBEAT = 4;
-
     /** No client waits for a follower's service, so under load it applies entries in batches this far apart. */
     private static final long FOLLOWER_BATCH_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -45,8 +42,8 @@ final class MemberIdleStrategies {
         this.ctx = ctx;
         this.wakeups = ctx.media().wakeups();
         this.scheduler = new DriverScheduler(wakeups, StatusChannel.STREAM_ID);
-        this.consensusSleepNs =
-                Math.min(Wakeups.MAX_SLEEP_NS, ctx.elections().heartbeatIntervalNs()) / CHECKS_PER_HEARTBEAT;
+        this.consensusSleepNs = Math.min(Wakeups.MAX_SLEEP_NS, ctx.elections().heartbeatIntervalNs())
+                / DriverScheduler.CHECKS_PER_HEARTBEAT;
         if (ctx.config().choice(Key.SERVER_IDLE, IdleStrategyKind.class) == IdleStrategyKind.BACKOFF
                 && ctx.media().threadingMode() == ThreadingMode.SHARED) {
             wakeups.enable();

@@ -2,6 +2,7 @@ package io.stowage.server.cluster.status;
 
 import io.stowage.codecs.MemberStatusReplyEncoder;
 import io.stowage.codecs.wire.MemberStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -31,10 +32,14 @@ public final class MemberStatuses {
 
     /** Returns the status of each member with a recent report, sorted by member ID. */
     public List<MemberStatus> current(final long nowNs) {
-        return reports.values().stream()
-                .filter(report -> nowNs - report.receivedNs() < VALID_NS)
-                .map(Report::status)
-                .toList();
+        // Several periodic checks call this, and a stream is slow in code that is too rare to be compiled.
+        final List<MemberStatus> recent = new ArrayList<>();
+        for (final Report report : reports.values()) {
+            if (nowNs - report.receivedNs() < VALID_NS) {
+                recent.add(report.status());
+            }
+        }
+        return recent;
     }
 
     /** Returns a log position that all members have applied, or 0 unless each has joined and reported recently. */
