@@ -48,6 +48,23 @@ tests:
               summary: No server answers clients
               action: "Ask /readyz of each member what it waits for, and run: stowage cluster status"
 
+  - name: The leadership keeps changing
+    interval: 1m
+    input_series:
+      - series: 'stowage_recent_elections{instance="a"}'
+        values: "0 5 6"
+    alert_rule_test:
+      - alertname: StowageElectionsRepeated
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: StowageElectionsRepeated
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: a has seen 6 elections in ten minutes
+              action: "Run: stowage health"
+
   - name: A rack is lost
     interval: 1m
     input_series:

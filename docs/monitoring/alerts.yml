@@ -27,6 +27,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not serve"
           action: "Ask its /readyz what it waits for"
+      - alert: StowageElectionsRepeated
+        expr: stowage_recent_elections >= 6
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has seen {{ $value }} elections in ten minutes"
+          action: "Run: stowage health"
       - alert: StowageJournalDiskFull
         expr: stowage_journal_disk_full == 1
         labels:

@@ -53,6 +53,7 @@ public:
         CALLS_FAILING = static_cast<std::uint8_t>(20),
         POLICY_NOT_APPLIED = static_cast<std::uint8_t>(21),
         LARGE_PACKETS_LOST = static_cast<std::uint8_t>(70),
+        ELECTIONS_REPEATED = static_cast<std::uint8_t>(71),
         LIMIT_NEAR = static_cast<std::uint8_t>(60),
         DISK_FAULT = static_cast<std::uint8_t>(50),
         TABLE_REFUSED = static_cast<std::uint8_t>(40),
@@ -92,6 +93,7 @@ public:
             case static_cast<std::uint8_t>(20): return CALLS_FAILING;
             case static_cast<std::uint8_t>(21): return POLICY_NOT_APPLIED;
             case static_cast<std::uint8_t>(70): return LARGE_PACKETS_LOST;
+            case static_cast<std::uint8_t>(71): return ELECTIONS_REPEATED;
             case static_cast<std::uint8_t>(60): return LIMIT_NEAR;
             case static_cast<std::uint8_t>(50): return DISK_FAULT;
             case static_cast<std::uint8_t>(40): return TABLE_REFUSED;
@@ -133,6 +135,7 @@ public:
             case CALLS_FAILING: return "CALLS_FAILING";
             case POLICY_NOT_APPLIED: return "POLICY_NOT_APPLIED";
             case LARGE_PACKETS_LOST: return "LARGE_PACKETS_LOST";
+            case ELECTIONS_REPEATED: return "ELECTIONS_REPEATED";
             case LIMIT_NEAR: return "LIMIT_NEAR";
             case DISK_FAULT: return "DISK_FAULT";
             case TABLE_REFUSED: return "TABLE_REFUSED";

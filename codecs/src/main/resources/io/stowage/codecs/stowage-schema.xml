@@ -235,6 +235,7 @@
       <validValue name="CALLS_FAILING" sinceVersion="5" description="An extent manager's calls to its table, its daemons or a listener keep failing or hang. Expected: the ApplicationCall; found: its extent or chunk">20</validValue>
       <validValue name="POLICY_NOT_APPLIED" sinceVersion="5" description="An extent manager cannot apply the policies of some extents. Expected: the PolicyObstacle; found: how many extents">21</validValue>
       <validValue name="LARGE_PACKETS_LOST" sinceVersion="6" description="The path from the responding member to another loses large packets. Subject: the other member id; expected: the MTU that it needs">70</validValue>
+      <validValue name="ELECTIONS_REPEATED" sinceVersion="7" description="The responding member has seen many elections. Found: how many; expected: within how many minutes">71</validValue>
       <validValue name="LIMIT_NEAR" sinceVersion="6" description="At least 80 % of a table limit is in use. Expected: the limit; found: the rows in use; text: the setting">60</validValue>
       <validValue name="DISK_FAULT" sinceVersion="6" description="A daemon cannot use or check the directory at this ip and port. Expected: the DiskFault; found: its chunk, or 0; subject: arbitrary">50</validValue>
       <validValue name="TABLE_REFUSED" sinceVersion="6" description="An extent manager's table was refused; see the reason. Expected: the recorded table version, or 0; found: the claimed one">40</validValue>

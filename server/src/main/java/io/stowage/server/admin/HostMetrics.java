@@ -49,6 +49,8 @@ final class HostMetrics {
             page.add(Metrics.INFO, 1, version, Objects.toString(status.cluster(), ""));
             page.add(Metrics.READY, status.notReadyReason().isEmpty() ? 1 : 0);
             page.add(Metrics.LEADS, status.isLeading() ? 1 : 0);
+            page.add(Metrics.MEMBER_STATE, 1, status.memberState());
+            page.add(Metrics.RECENT_ELECTIONS, status.recentElections());
             page.add(Metrics.OVERFLOWS, (double) status.overflowCount());
             final TlsListener tls = status.tls();
             page.add(Metrics.INVALID_FRAMES, status.driver == null ? 0 : (double) status.driver.invalidCount());

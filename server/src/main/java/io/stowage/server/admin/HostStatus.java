@@ -7,6 +7,7 @@ import io.stowage.server.snapshot.StorageStatus;
 import io.stowage.server.tls.TlsListener;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ public final class HostStatus {
     private volatile BooleanSupplier isStarting = () -> true;
     private volatile Supplier<String> stalledStage = () -> "";
     private volatile LongSupplier overflowCount = () -> 0;
+    private volatile Supplier<String> memberState = () -> "standalone";
+    private volatile IntSupplier recentElections = () -> 0;
     volatile @Nullable EmbeddedDriver driver;
     private volatile @Nullable ServerCounters counters;
     private volatile @Nullable UUID cluster;
@@ -65,6 +68,20 @@ public final class HostStatus {
     /** Sets the test for whether the host is still starting, which is true until this is called. */
     public void startsWhile(final BooleanSupplier value) {
         isStarting = value;
+    }
+
+    /** Sets the sources of a member's state, and of the number of elections that it has seen lately. */
+    public void member(final Supplier<String> state, final IntSupplier elections) {
+        memberState = state;
+        recentElections = elections;
+    }
+
+    public String memberState() {
+        return memberState.get();
+    }
+
+    public int recentElections() {
+        return recentElections.getAsInt();
     }
 
     boolean isStarting() {

@@ -20,6 +20,15 @@ public final class Metrics {
             Metric.Type.GAUGE, "stowage_ready", "1 while the server is ready, otherwise 0; /readyz gives the reason");
     static final Metric LEADS =
             host(Metric.Type.GAUGE, "stowage_leader", "1 on a leader or a standalone server, otherwise 0");
+    static final Metric MEMBER_STATE = host(
+            Metric.Type.GAUGE,
+            "stowage_member_state",
+            "1 for the member's present state, such as waiting, following or leading; standalone on a standalone server",
+            "state");
+    static final Metric RECENT_ELECTIONS = host(
+            Metric.Type.GAUGE,
+            "stowage_recent_elections",
+            "elections that this member has seen in the last ten minutes");
 
     static final Metric OVERFLOWS = host(
             Metric.Type.COUNTER,

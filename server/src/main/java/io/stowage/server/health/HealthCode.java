@@ -25,6 +25,10 @@ public enum HealthCode {
             "A member answers the leader's small packets, but none of its last 16 full-size ones. It cannot receive large commands.",
             "raise the path's MTU or let IP fragments pass; for a cluster created by 0.5 or earlier, see 'MTU' in docs/operating/cluster.md",
             Level.WARN),
+    ELECTIONS_REPEATED(
+            "The leader has seen six or more elections in ten minutes, planned hand-overs included. Each one pauses all clients.",
+            "look for 'changes from leading' in the members' logs, and check the network, disk and load of those that lose the leadership; if machines pause, raise cluster.election-timeout",
+            Level.WARN),
     MEMBER_DISK_SLOW(
             "Flushes on a member's disk have taken 250 ms or more, or have failed, for about 6 s. Commands wait for that disk while the member leads or is needed for a majority.",
             "check that disk for errors, throttling and other load; 'stowage cluster status' shows the flush latency of each member",

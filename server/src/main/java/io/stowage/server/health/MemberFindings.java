@@ -45,6 +45,12 @@ final class MemberFindings {
                 .map(fault -> new Concern("member", fault.subject(), "", "needs an MTU of " + fault.expected()))
                 .toList();
         addIfAny(findings, HealthCode.LARGE_PACKETS_LOST, " on a path that loses large packets", paths);
+        seen.faults().stream()
+                .filter(fault -> fault.kind() == TroubleKind.ELECTIONS_REPEATED)
+                .forEach(fault -> findings.add(Finding.of(
+                        HealthCode.ELECTIONS_REPEATED,
+                        fault.found() + " elections in the last " + fault.expected() + " minutes",
+                        List.of())));
         final long lossMs = seen.memberStatus().stream()
                 .mapToLong(MemberStatus::possibleLossMs)
                 .max()

@@ -1,5 +1,6 @@
 package io.stowage.server.lifecycle;
 
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.server.ServerException;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
@@ -59,7 +60,7 @@ public final class ServerErrorLog implements AutoCloseable {
                 Files.move(file, directory.resolve(PREVIOUS_FILE), StandardCopyOption.REPLACE_EXISTING);
             }
         } catch (final IOException e) {
-            throw new ServerException("cannot move aside " + file + ": " + e.getMessage(), e);
+            throw new ServerException("cannot move aside " + file + ": " + FileErrors.describe(e), e);
         }
         final MappedByteBuffer mapped = IoUtil.mapNewFile(file.toFile(), LENGTH);
         return new ServerErrorLog(

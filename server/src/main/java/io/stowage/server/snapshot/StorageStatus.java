@@ -27,7 +27,6 @@ public final class StorageStatus {
 
     public final AtomicReference<List<Integer>> damagedMembers = new AtomicReference<>(List.of());
     public final AtomicBoolean wantsScrub = new AtomicBoolean();
-    public final AtomicBoolean wantsSnapshot = new AtomicBoolean();
 
     /** The replicated log position of the cluster snapshot that this member last took or loaded. */
     public final AtomicLong snapshotPosition = new AtomicLong();
@@ -37,7 +36,18 @@ public final class StorageStatus {
 
     public final AtomicLong lastBackupMs = new AtomicLong();
 
+    private final AtomicLong snapshotWantedAfter = new AtomicLong(-1);
+
     public StorageStatus() {}
+
+    /** Asks for a cluster snapshot beyond a log position. The request lasts until there is one, whoever takes it. */
+    public void requestSnapshotAfter(final long position) {
+        snapshotWantedAfter.accumulateAndGet(position, Math::max);
+    }
+
+    public boolean isSnapshotRequested() {
+        return snapshotPosition.get() <= snapshotWantedAfter.get();
+    }
 
     /** Merges a stored or reported backup time. Times in the future, from a wrong clock, are dropped. */
     public void onBackup(final long timeMs) {

@@ -6,11 +6,19 @@ import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.server.ServerSummary;
+import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.cluster.lifecycle.ElectionHistory;
 import io.stowage.server.session.Secrets;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,6 +72,46 @@ class ClusterLeadershipTransferTest {
             stopAll(cluster, summaries);
         }
         assertNothingIsLost(summaries);
+    }
+
+    @Test
+    @Tag("long")
+    void shouldReportRepeatedElections() {
+        final String finding = "stowage_finding{code=\"ELECTIONS_REPEATED\",level=\"warn\"} ";
+        try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets);
+                HttpClient http = HttpClient.newHttpClient()) {
+            for (int id = 0; id < MEMBERS; id++) {
+                cluster.start(id, cluster.context(id).admin(new AdminSettings("127.0.0.1", 0, "1.2.3")));
+            }
+            final Supplier<String> metrics = () -> http.sendAsync(
+                            HttpRequest.newBuilder(
+                                            URI.create(cluster.awaitLeader().adminUrl() + "/metrics"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .join()
+                    .body();
+
+            for (int transfers = 0; transfers < ElectionHistory.TOO_MANY; transfers++) {
+                cluster.await(
+                        () -> IntStream.range(0, MEMBERS)
+                                .allMatch(id ->
+                                        cluster.member(id).notReadyReason().isEmpty()),
+                        "not all members are ready");
+                final int leader = cluster.awaitLeader().memberId();
+                try (RawClusterClient operator = cluster.client().open(TestCluster.CLUSTER)) {
+                    if (transfers == 1) {
+                        assertThat(metrics.get())
+                                .contains(finding + "0.0", "stowage_member_state{state=\"leading\"} 1.0");
+                    }
+                    operator.send(operator.frames.transferLeadership(leader));
+                    assertThat(awaitResult(operator)).isEqualTo(ResultCode.OK);
+                }
+                cluster.awaitLeaderOtherThan(leader);
+            }
+
+            cluster.await(() -> metrics.get().contains(finding + "1.0"), "the elections are not reported");
+            assertThat(metrics.get()).containsPattern("\nstowage_recent_elections ([6-9]|\\d\\d)\\.0\n");
+        }
     }
 
     @Test

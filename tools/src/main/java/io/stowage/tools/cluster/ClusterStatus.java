@@ -10,6 +10,7 @@ import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.status.LocalStatus;
+import io.stowage.server.cluster.status.StateFile;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Listing;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Mixin;
             "Show the members, the leader, and each member's log position, lag, free disk space, flush latency and certificate.",
             "'-' means not known. Without a member on this machine, the figures need a leader and an operator's credentials.",
             "AGREED: the number of positions at which the member's state matched a majority; shown for local members only.",
+            "STATE: what the member is doing, such as fetching or following; shown for local members only.",
             "Exit status 0: all members are up; 3: there is a leader, but some members are down; 1: no leader is visible from here."
         })
 final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
@@ -51,7 +54,11 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
                     final MembersView view = view(localDirectories);
                     hasLeader = view.hasLeader();
                     areAllMembersUp = view.areAllMembersUp();
-                    return listing(view, reports(localDirectories), StateHashCounters.ofMembersIn(localDirectories));
+                    return listing(
+                            view,
+                            reports(localDirectories),
+                            StateHashCounters.ofMembersIn(localDirectories),
+                            states(localDirectories));
                 },
                 () -> {});
         if (!hasLeader) {
@@ -80,6 +87,18 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
         return reports;
     }
 
+    private static Map<Integer, String> states(final List<Path> localDirectories) {
+        final Map<Integer, String> states = new HashMap<>();
+        for (final Path directory : localDirectories) {
+            if (MembersView.isRunning(directory)) {
+                final Optional<String> state = StateFile.read(MemberFiles.aeronDirectory(directory));
+                MemberFiles.configuredMember(directory)
+                        .ifPresent(member -> state.ifPresent(name -> states.put(member, name)));
+            }
+        }
+        return states;
+    }
+
     /**
      * Queries the leader for the members' status. Returns an empty list on failure, so that the roles can still be
      * shown.
@@ -102,11 +121,12 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
     private static Listing<MembersView.Row> listing(
             final MembersView view,
             final Map<Integer, MemberStatus> reports,
-            final Map<Integer, StateHashCounters> compared) {
+            final Map<Integer, StateHashCounters> compared,
+            final Map<Integer, String> states) {
         final Function<MembersView.Row, MemberText> text = row -> MemberText.of(reports.get(row.member()));
         return new Listing<>(
                 view.rows(),
-                row -> json(row, reports.get(row.member()), compared.get(row.member())),
+                row -> json(row, reports.get(row.member()), compared.get(row.member()), states.get(row.member())),
                 List.of(
                         Column.figure("MEMBER", MembersView.Row::member),
                         Column.word("ENDPOINT", MembersView.Row::endpoint),
@@ -117,14 +137,16 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
                         Column.figure("LAG", row -> text.apply(row).lag()),
                         Column.figure("FREE", row -> text.apply(row).free()),
                         Column.figure("FLUSH", row -> text.apply(row).flush()),
-                        Column.word("CERTIFICATE", row -> text.apply(row).certificate())),
+                        Column.word("CERTIFICATE", row -> text.apply(row).certificate()),
+                        Column.word("STATE", row -> states.getOrDefault(row.member(), "-"))),
                 "no members are known");
     }
 
     private static Map<String, @Nullable Object> json(
             final MembersView.Row row,
             final @Nullable MemberStatus status,
-            final @Nullable StateHashCounters compared) {
+            final @Nullable StateHashCounters compared,
+            final @Nullable String state) {
         final Map<String, @Nullable Object> object = Json.object(
                 "member", row.member(),
                 "endpoint", row.endpoint(),
@@ -145,6 +167,9 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
         if (compared != null) {
             object.put("stateHashVotes", compared.votes());
             object.put("stateHashesAgreed", compared.agreed());
+        }
+        if (state != null) {
+            object.put("state", state);
         }
         return object;
     }

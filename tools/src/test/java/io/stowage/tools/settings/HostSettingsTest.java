@@ -11,6 +11,8 @@ import io.stowage.server.cluster.ElectionContext;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.journal.SyncLevel;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -99,6 +101,13 @@ class HostSettingsTest {
     void shouldRefuseASizeThatOverflowsAnIntSetting() {
         assertThatThrownBy(() -> member(Map.of("media.term-bytes", "2GiB")))
                 .hasMessageEndingWith("cannot be used: it is larger than 2147483647 bytes");
+    }
+
+    @Test
+    void shouldNotTakeALinkToMissingSecretsForNoSecrets() throws IOException {
+        Files.createSymbolicLink(directory.resolve("secrets"), directory.resolve("not-mounted/secrets"));
+
+        assertThatThrownBy(() -> member(Map.of())).hasMessageContaining("secrets file");
     }
 
     private ClusterMemberContext member(final Map<String, String> overrides) {

@@ -52,7 +52,7 @@ public record ClusterIdentity(UUID cluster, int restore, int origin) {
         DurableFiles.replace(files.cluster().resolve(FILE), "restore %08x\norigin %08x\n".formatted(restore, origin));
     }
 
-    boolean matches(final ClusterIdentity other) {
+    public boolean matches(final ClusterIdentity other) {
         return cluster.equals(other.cluster) && tagsMatch(tag(), other.tag());
     }
 
@@ -68,5 +68,16 @@ public record ClusterIdentity(UUID cluster, int restore, int origin) {
 
     static boolean tagsMatch(final long one, final long other) {
         return one == other || (one >>> Integer.SIZE == other >>> Integer.SIZE && ((int) one == 0 || (int) other == 0));
+    }
+
+    /** Describes a cluster that does not match this one, for messages. */
+    public String describeOther(final ClusterIdentity other) {
+        if (!other.cluster.equals(cluster)) {
+            return "cluster " + other.cluster + ", not " + cluster;
+        }
+        return "another cluster with the same UUID (one of the two was "
+                + (other.restore == restore
+                        ? "formed again from empty directories)"
+                        : "created by 'cluster restore' or 'cluster adopt')");
     }
 }

@@ -10,6 +10,7 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.aeron.Abstention;
 import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.ListedHosts;
@@ -23,7 +24,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
  * not use. This protects against mistakes, not against attackers.
  */
 final class ConsensusFilter implements DatagramFilter {
-    /** For how long a process counts as alive after its last query. */
-    static final long DUPLICATE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-
     private static final int STREAM = ConsensusModule.Configuration.consensusStreamId();
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
 
@@ -46,6 +43,7 @@ final class ConsensusFilter implements DatagramFilter {
     private final MemberNameResolver names;
     private final TermGuard terms;
     private final MemberEncryption encryption;
+    private final Abstention abstention = new Abstention();
     private final SetupFlyweight outgoing = new SetupFlyweight();
 
     /** For each member ID, the process that has been sending queries for the longest time without interruption. */
@@ -75,6 +73,10 @@ final class ConsensusFilter implements DatagramFilter {
     @Override
     public @Nullable MemberEncryption encryption() {
         return encryption.isEnabled() ? encryption : null;
+    }
+
+    Abstention abstention() {
+        return abstention;
     }
 
     TermGuard terms() {
@@ -122,6 +124,7 @@ final class ConsensusFilter implements DatagramFilter {
                 && isBetweenMembers(
                         outgoing.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN))) {
             outgoing.putLong(DataHeaderFlyweight.RESERVED_VALUE_OFFSET, own.tag(), ByteOrder.LITTLE_ENDIAN);
+            abstention.withholdVetoes(outgoing);
         }
     }
 
@@ -190,7 +193,9 @@ final class ConsensusFilter implements DatagramFilter {
     private String duplicateOf(final PeerState requester, final InetAddress address) {
         final long nowNs = System.nanoTime();
         final Sender known = senders.get(requester.member());
-        if (known != null && !known.address().equals(address) && nowNs - known.lastQueryNs() < DUPLICATE_TIMEOUT_NS) {
+        if (known != null
+                && !known.address().equals(address)
+                && nowNs - known.lastQueryNs() < PeerView.DUPLICATE_TIMEOUT_NS) {
             return known.address().getHostAddress();
         }
         if (requester.activity() != PeerState.Activity.WAITING) {

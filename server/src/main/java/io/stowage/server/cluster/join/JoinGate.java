@@ -5,24 +5,26 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterEvent;
+import io.stowage.codecs.wire.DriverTime;
+import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
 import io.stowage.server.UpgradePolicy;
+import io.stowage.server.aeron.Abstention;
 import io.stowage.server.aeron.BallotBackoff;
 import io.stowage.server.aeron.GuardedModule;
 import io.stowage.server.aeron.LeaderPacing;
 import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
-import io.stowage.server.cluster.log.LogFillsDiskException;
 import io.stowage.server.cluster.log.LogRecovery;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.cluster.log.LossMarker;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.encryption.MemberEncryption;
-import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.lifecycle.ResourceStack;
 import java.io.IOException;
 import java.net.BindException;
@@ -36,15 +38,18 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.LangUtil;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Starts a member's consensus module once the member may vote: immediately if its log is intact, and otherwise on a separate thread,
- * after it has asked the other members.
+ * Holds what stands between a member and its vote: the condition of its log, the guards around its consensus module, and
+ * its view of the others. It decides nothing; {@code MemberLifecycle} does. The methods that change the log block.
  */
 public final class JoinGate implements AutoCloseable {
+    private static final Logger LOGGER = LoggerFactory.getLogger(JoinGate.class);
 
-    private static final long CLOSE_TIMEOUT_MS = 60_000;
-    private static final long LEADER_CHECK_INTERVAL_MS = 50;
+    /** The ID of an unused Aeron stream, subscribed to only in order to bind the consensus port. */
+    private static final int PLACEHOLDER_STREAM = 5_791;
 
     /** Matches Aeron's message that it has truncated the log, which is the only way in which it reports that. */
     private static final Pattern TRUNCATION =
@@ -60,10 +65,8 @@ public final class JoinGate implements AutoCloseable {
     private final ConsensusFilter filter;
     private final TermGuard terms;
     private final ResourceStack opened = new ResourceStack();
-    private final PeriodicTask task = new PeriodicTask("stowage-join", 0, this::awaitPermission, this::onError);
     private final long startNs = System.nanoTime();
-    private volatile @Nullable MembershipWatch watch;
-    private volatile @Nullable PendingJoin pending;
+    private volatile @Nullable PeerObserver watch;
     private @Nullable Aeron port;
 
     /**
@@ -118,47 +121,78 @@ public final class JoinGate implements AutoCloseable {
                     names,
                     encryption,
                     ctx.elections().queryTimeoutNs()));
-            watch = opened.keep(new MembershipWatch(ctx, own, filter, member, probe, errors).start());
+            watch = opened.keep(new PeerObserver(ctx, own, filter, member, probe, errors).start());
         } catch (final IOException e) {
             throw failure(e);
         }
     }
 
-    /** Starts the member if its log is intact and recent, and otherwise starts to wait until it may vote. */
-    public void open() {
-        final MembershipWatch started = Objects.requireNonNull(watch);
-        if (own.log().condition() == Condition.INTACT && (ctx.members().size() <= 2 || !started.isFarBehind())) {
-            try {
-                startMember();
-                return;
-            } catch (final IOException e) {
-                throw failure(e);
-            }
+    /** Binds the consensus port until the member starts, so that it answers the others' queries while it waits. */
+    public void bindPort() {
+        port = opened.keep(Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
+                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
+                .clientName("stowage-join")
+                .errorHandler(member::fail)));
+        port.addSubscription(
+                "aeron:udp?endpoint=" + ctx.members().member(ctx.memberId()).consensus(), PLACEHOLDER_STREAM);
+    }
+
+    public PeerState ownState() {
+        return own.get();
+    }
+
+    /** Returns why the log is not intact. */
+    public String logCause() {
+        return own.log().cause();
+    }
+
+    public PeerView peers() {
+        return Objects.requireNonNull(watch).view();
+    }
+
+    public Abstention abstention() {
+        return filter.abstention();
+    }
+
+    public StateFetch newFetch() {
+        return new StateFetch(ctx, own, names, Objects.requireNonNull(watch).probe);
+    }
+
+    /** Records the decision to vote with the present log. */
+    public void keepLog(final JoinRules.Join join, final long votedTerm) throws IOException {
+        if (join.mayLoseEntries()) {
+            LOGGER.warn(
+                    "a majority of the members may have lost log entries, so the most complete log wins, and the newest commands may be lost; member {} votes although {}",
+                    ctx.memberId(),
+                    own.log().cause());
+            LossMarker.write(ctx.directory());
         }
-        port = opened.keep(PendingJoin.bindPort(ctx, this::onError));
-        pending = new PendingJoin(ctx, own, names, started.probe, started);
-        if (ctx.members().size() == 1) {
-            awaitPermission();
-        } else {
-            task.start();
+        if (own.log().condition() == Condition.EMPTY) {
+            files.abstainUpTo(votedTerm);
+            join.identity().write(files);
+            own.identity(join.identity());
+            own.markIntact();
         }
+    }
+
+    public void markIntact() throws IOException {
+        files.markCaughtUp();
+        own.markIntact();
+    }
+
+    /** Starts the member, which votes from then on. */
+    public void open() throws IOException {
+        files.beginRun(ctx.syncLevel());
+        terms.onStart(files.votedTerm().orElse(LogState.NO_TERM));
+        own.markStarting();
+        member.start(opened);
+        CloseHelper.close(port);
     }
 
     /** Returns the limits with which a new cluster starts, or empty if it must start at feature level 1. */
     public Optional<LoggedLimits> initialLimits() {
         return Objects.requireNonNull(watch).initialLimits();
-    }
-
-    /** Returns whether no majority replies, although the time for the members to start has passed. */
-    public boolean isMajorityOverdue() {
-        final MembershipWatch current = watch;
-        return current != null && current.isMajorityOverdue();
-    }
-
-    /** Returns what the member is waiting for before it may vote, or an empty string once it has started. */
-    public String awaited() {
-        final PendingJoin current = pending;
-        return current == null ? "" : current.awaited();
     }
 
     /**
@@ -167,14 +201,17 @@ public final class JoinGate implements AutoCloseable {
      * election timeout if those members are known not to vote.
      */
     public LongConsumer observer(final ConsensusModule.Context module, final LongSupplier flushNs) {
-        final MembershipWatch current = Objects.requireNonNull(watch);
+        final PeerObserver current = Objects.requireNonNull(watch);
         final long shortestNs = ctx.elections().electionTimeoutNs();
         final long remainingNs =
                 Math.max(2 * shortestNs, ctx.elections().startupCanvassTimeoutNs() - (System.nanoTime() - startNs));
         final BallotBackoff ballots =
                 new BallotBackoff(ctx.elections().candidateTimeoutNs(), this::longestBallotNs, flushNs);
         return time -> {
-            own.observe(module);
+            if (own.observe(module)) {
+                current.wake();
+                member.onObservation();
+            }
             terms.observe(module);
             module.electionTimeoutNs(
                     ballots.timeoutNs(ElectionState.get(module.electionStateCounter()), terms.hasMajority(), time));
@@ -204,6 +241,7 @@ public final class JoinGate implements AutoCloseable {
      */
     public void onLeft() {
         own.markStarting();
+        Objects.requireNonNull(watch).wake();
     }
 
     /**
@@ -221,76 +259,27 @@ public final class JoinGate implements AutoCloseable {
         try (RecordingLog terms = new RecordingLog(files.cluster().toFile(), false)) {
             final RecordingLog.Entry last = terms.findLastTerm();
             if (end < Long.parseLong(truncation.group(1)) || (last != null && end < last.termBaseLogPosition)) {
-                member.fail(abandonLog(
-                        files, "it has entries beyond position " + end + " that the majority does not have"));
+                final String cause = "it has entries beyond position " + end + " that the majority does not have";
+                files.markUnusable(cause);
+                member.fail(LogState.cannotCatchUp(cause));
             }
         } catch (final IOException e) {
             member.fail(failure(e));
         }
     }
 
-    /**
-     * Marks the log as unusable, so that the next start fetches the state from the leader, and returns the exception
-     * with which to stop.
-     */
-    static ServerException abandonLog(final LogFiles files, final String cause) throws IOException {
-        files.markUnusable(cause);
-        return new ServerException("this member cannot catch up, because " + cause
-                + "; start it again, and it fetches the state from the leader");
-    }
-
-    private void awaitPermission() {
-        try {
-            if (Objects.requireNonNull(pending).await(task)) {
-                startMember();
-                pending = null;
-                CloseHelper.close(port);
-            }
-            task.end();
-        } catch (final IOException e) {
-            throw failure(e);
-        }
-    }
-
-    private void startMember() throws IOException {
-        files.beginRun(ctx.syncLevel());
-        terms.onStart(files.votedTerm().orElse(LogState.NO_TERM));
-        own.markStarting();
-        try {
-            member.start(opened);
-        } catch (final LogFillsDiskException e) {
-            // Only a running member takes the snapshot that would let it delete this log.
-            throw awaitConfirmedLeader() ? abandonLog(files, "the disk of " + ctx.directory() + " is full of log") : e;
-        }
-    }
-
-    private boolean awaitConfirmedLeader() {
-        final long deadlineNs = System.nanoTime() + 2 * ctx.elections().queryTimeoutNs();
-        while (Objects.requireNonNull(watch).rules().confirmedLeader().isEmpty()) {
-            if (System.nanoTime() - deadlineNs > 0 || !task.pause(LEADER_CHECK_INTERVAL_MS)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private ServerException failure(final IOException e) {
+    /** Returns the exception with which the member stops after a failed file or socket operation. */
+    public ServerException failure(final IOException e) {
         final String advice = e instanceof BindException
                 ? names.host(ctx.memberId())
                         + " must be an address of this machine; correct DNS, /etc/hosts or cluster.members"
                 : "check the disk of " + ctx.directory();
         return new ServerException(
-                "member " + ctx.memberId() + " cannot join the cluster (" + e.getMessage() + "): " + advice, e);
-    }
-
-    private void onError(final Throwable error) {
-        task.end();
-        member.fail(error);
+                "member " + ctx.memberId() + " cannot join the cluster (" + FileErrors.describe(e) + "): " + advice, e);
     }
 
     @Override
     public void close() {
-        task.close(CLOSE_TIMEOUT_MS);
         final Throwable failed = opened.closeAll(null);
         if (failed != null) {
             LangUtil.rethrowUnchecked(failed);

@@ -21,19 +21,19 @@ import java.util.stream.Stream;
  * @param earlier the members assumed to run release 0.4 or older, because only their archives reply; maps each ID to
  *     whether that member has a log.
  */
-record JoinRules(
+public record JoinRules(
         int size, PeerState own, List<PeerState> peers, List<PeerState> lastKnown, Map<Integer, Boolean> earlier) {
-    sealed interface Decision {}
+    public sealed interface Decision {}
 
     /** The member may not vote yet. */
-    record Wait(String awaited) implements Decision {}
+    public record Wait(String awaited) implements Decision {}
 
     /**
      * The decision to start voting with the member's current log, which may be empty.
      *
      * @param mayLoseEntries whether acknowledged entries may be lost, because no majority has an intact log.
      */
-    record Join(ClusterIdentity identity, boolean mayLoseEntries) implements Decision {}
+    public record Join(ClusterIdentity identity, boolean mayLoseEntries) implements Decision {}
 
     /**
      * The decision to copy the state from the leader.
@@ -42,7 +42,7 @@ record JoinRules(
      * @param sources the leader's member ID or, if no member reports that it leads, the IDs of all members that run an
      *     earlier release and have a log.
      */
-    record Fetch(ClusterIdentity identity, long term, Set<Integer> sources) implements Decision {}
+    public record Fetch(ClusterIdentity identity, long term, Set<Integer> sources) implements Decision {}
 
     /**
      * Decides whether a member with an empty, incomplete or unusable log copies the leader's state, joins with the log
@@ -50,7 +50,7 @@ record JoinRules(
      *
      * @param hasWaitedForAll whether the startup timeout for all members to appear has passed.
      */
-    Decision decide(final boolean hasWaitedForAll) {
+    public Decision decide(final boolean hasWaitedForAll) {
         final Optional<Fetch> leader = confirmedLeader();
         if (leader.isPresent()) {
             return leader.get();
@@ -90,7 +90,7 @@ record JoinRules(
      * acknowledged entry. Members of earlier releases cannot report their leader, and count as confirming if they have
      * a log.
      */
-    Optional<Fetch> confirmedLeader() {
+    public Optional<Fetch> confirmedLeader() {
         final Set<Integer> unreported = earlier.entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
@@ -123,7 +123,7 @@ record JoinRules(
      * Returns the highest election term in which this member, or any known member with the given cluster identity, has
      * voted. A member that lost its directory may already have voted in that term.
      */
-    long highestTerm(final ClusterIdentity identity) {
+    public long highestTerm(final ClusterIdentity identity) {
         return lastKnown.stream()
                 .filter(peer -> peer.identity().matches(identity))
                 .mapToLong(PeerState::votedTerm)
@@ -151,7 +151,7 @@ record JoinRules(
      * Returns whether this member should restart to replace its damaged archive: a majority without it has a leader and
      * can supply the state. Members of that majority with superseded damage take turns, by ID.
      */
-    boolean mayLeaveForRepair() {
+    public boolean mayLeaveForRepair() {
         final List<PeerState> suppliers = cluster()
                 .filter(peer -> peer.hasLeader() && peer.condition() == Condition.INTACT)
                 .filter(peer -> peer.readableFrom() != StorageStatus.NEEDS_SNAPSHOT)
@@ -162,7 +162,7 @@ record JoinRules(
     }
 
     /** Returns the cluster identity that a majority of the members shares, if it differs from this member's. */
-    Optional<ClusterIdentity> foreignMajority() {
+    public Optional<ClusterIdentity> foreignMajority() {
         final List<PeerState> foreign =
                 peers.stream().filter(peer -> !own.isOfSameCluster(peer)).toList();
         return foreign.stream()
@@ -194,21 +194,21 @@ record JoinRules(
     }
 
     /** Returns whether a leader's newest snapshot is more than {@code bytes} beyond the end of this member's log. */
-    boolean trailsSnapshotBy(final long bytes) {
+    public boolean trailsSnapshotBy(final long bytes) {
         return cluster().anyMatch(peer -> peer.activity() == Activity.LEADING && peer.logEnd() - own.logEnd() > bytes);
     }
 
     /** Returns whether this member and those that reply are a majority. */
-    boolean reachesMajority() {
+    public boolean reachesMajority() {
         return cluster().count() + earlier.size() >= majority();
     }
 
     /** Returns this member and the replying members of the same cluster. */
-    Stream<PeerState> cluster() {
+    public Stream<PeerState> cluster() {
         return Stream.concat(Stream.of(own), peers.stream().filter(own::isOfSameCluster));
     }
 
-    private int majority() {
+    public int majority() {
         return size / 2 + 1;
     }
 }

@@ -81,15 +81,16 @@ final class OwnState {
     }
 
     /**
-     * Copies this member's election role and Raft terms from the consensus module, in each of its duty cycles. Does not
-     * allocate.
+     * Copies this member's election role and Raft terms from the consensus module, in each of its duty cycles. Returns
+     * whether an election has begun or ended. Does not allocate.
      */
-    void observe(final ConsensusModule.Context module) {
+    boolean observe(final ConsensusModule.Context module) {
         final long step = module.electionStateCounter().getPlain();
         final boolean isElecting = step != ElectionState.CLOSED.code();
         if (!isElecting && (activity == Activity.FOLLOWING || activity == Activity.LEADING)) {
-            return;
+            return false;
         }
+        final Activity before = activity;
         votedTerm = module.nodeStateFile().candidateTerm().candidateTermId();
         if (isElecting) {
             // From this step on, the member may record entries.
@@ -103,5 +104,6 @@ final class OwnState {
                     ? Activity.LEADING
                     : Activity.FOLLOWING;
         }
+        return activity != before;
     }
 }

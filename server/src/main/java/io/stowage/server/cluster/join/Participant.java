@@ -1,16 +1,18 @@
 package io.stowage.server.cluster.join;
 
-import io.aeron.archive.client.AeronArchive;
 import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.snapshot.StorageStatus;
 
-/** The part of a member that votes and records the log, as {@link JoinGate} and {@link MembershipWatch} see it. */
+/** The part of a member that votes and records the log, as {@link JoinGate} and {@link PeerObserver} see it. */
 public interface Participant {
     /** Starts the archive, the consensus module and whatever needs them. Called at most once. */
     void start(ResourceStack opened);
 
     /** Stops the member. */
     void fail(Throwable cause);
+
+    /** Prompts the member to take its next step, because something has changed. Does not block or allocate. */
+    void onObservation();
 
     StorageStatus storage();
 
@@ -20,7 +22,4 @@ public interface Participant {
 
     /** Returns the log position that the service has reached. */
     long appliedPosition();
-
-    /** Returns the settings for connecting to the member's own archive. */
-    AeronArchive.Context archive();
 }

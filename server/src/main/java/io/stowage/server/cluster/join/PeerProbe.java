@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -198,15 +197,21 @@ final class PeerProbe implements AutoCloseable {
         return List.copyOf(replies.values());
     }
 
-    /**
-     * Returns the IP address of a second process with this member's ID, if a recent reply from another member reports
-     * one.
-     */
-    Optional<String> duplicateAddress() {
-        return replies().stream()
-                .map(PeerMessage::duplicateAddress)
-                .filter(duplicate -> !duplicate.isEmpty())
-                .findFirst();
+    /** Returns the same with their times. */
+    List<PeerView.Reply> timedReplies() {
+        return replies.values().stream()
+                .map(reply -> new PeerView.Reply(
+                        reply.state(), reply.token() - tokenOffset + maxAgeNs, reply.duplicateAddress()))
+                .toList();
+    }
+
+    /** Takes over a newer member list from the members of this cluster that have a leader. */
+    void adoptAddresses(final PeerState own) {
+        for (final PeerMessage reply : replies()) {
+            if (reply.state().hasLeader() && own.isOfSameCluster(reply.state())) {
+                names.accept(reply.hosts());
+            }
+        }
     }
 
     private boolean isCurrent(final PeerMessage reply) {

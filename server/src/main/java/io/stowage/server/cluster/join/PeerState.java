@@ -13,7 +13,7 @@ import io.stowage.server.cluster.log.LogState.Condition;
  * @param readableFrom 0 unless its archive is damaged; see {@link io.stowage.server.snapshot.StorageStatus}.
  * @param lastBackupMs the time of the last verified backup that it knows of, or 0.
  */
-record PeerState(
+public record PeerState(
         int member,
         ClusterIdentity identity,
         Condition condition,
@@ -24,7 +24,7 @@ record PeerState(
         long readableFrom,
         long lastBackupMs) {
     /** A member's current role in consensus. Members exchange the ordinals, so the order is fixed. */
-    enum Activity {
+    public enum Activity {
         /** The member may not vote yet. */
         WAITING,
         /** The member may vote, and is loading its snapshot. */
@@ -38,7 +38,7 @@ record PeerState(
      * Returns whether the member's log shows that the cluster has run before: it contains a leadership term, or is
      * unusable.
      */
-    boolean hasHistory() {
+    public boolean hasHistory() {
         return term != LogState.NO_TERM || condition == Condition.UNUSABLE;
     }
 
@@ -46,11 +46,11 @@ record PeerState(
         return condition == Condition.INTACT || condition == Condition.INCOMPLETE;
     }
 
-    boolean isVoting() {
+    public boolean isVoting() {
         return activity == Activity.ELECTING || hasLeader();
     }
 
-    boolean hasLeader() {
+    public boolean hasLeader() {
         return activity == Activity.FOLLOWING || activity == Activity.LEADING;
     }
 
@@ -62,7 +62,7 @@ record PeerState(
      * Returns whether both members belong to the same cluster. If either has no log, only the configured UUIDs can be
      * compared.
      */
-    boolean isOfSameCluster(final PeerState other) {
+    public boolean isOfSameCluster(final PeerState other) {
         return (condition == Condition.EMPTY || other.condition == Condition.EMPTY)
                 ? identity.cluster().equals(other.identity.cluster())
                 : identity.matches(other.identity);

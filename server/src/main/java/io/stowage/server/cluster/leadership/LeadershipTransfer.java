@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The state machine of a leadership transfer. The service ({@link LeadershipControl}) requests it, the host
- * ({@link LeadershipTransferRunner}) checks that another member can lead, the service replies to the requester, and the host leaves
+ * ({@code HandOver}) checks that another member can lead, the service replies to the requester, and the host leaves
  * the cluster temporarily.
  *
  * <pre>
@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class LeadershipTransfer {
     /** The progress of a transfer. */
-    enum Stage {
+    public enum Stage {
         /** No transfer is in progress. */
         NONE,
         /** The service has requested a transfer, and waits for the host's decision. */
@@ -40,6 +40,7 @@ public final class LeadershipTransfer {
     static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NONE);
+    private final Runnable wakeHost;
     private volatile int membersNeeded;
     private volatile int membersReachable;
 
@@ -48,13 +49,20 @@ public final class LeadershipTransfer {
     private boolean hasTried;
     private long triedNs;
 
-    Stage stage() {
+    /** Creates the transfer. The service runs {@code wakeHost} after a request. */
+    public LeadershipTransfer(final Runnable wakeHost) {
+        this.wakeHost = wakeHost;
+    }
+
+    public Stage stage() {
         return stage.get();
     }
 
     /** Requests a leadership transfer, or returns false if one is in progress. Called on the service thread. */
-    boolean request() {
-        return stage.compareAndSet(Stage.NONE, Stage.REQUESTED);
+    public boolean request() {
+        final boolean isRequested = stage.compareAndSet(Stage.NONE, Stage.REQUESTED);
+        wakeHost.run();
+        return isRequested;
     }
 
     /**
@@ -86,25 +94,25 @@ public final class LeadershipTransfer {
 
     /**
      * Approves a requested leadership transfer, because another member can lead. Does nothing if none is requested.
-     * Called on the transfer thread.
+     * Called on the lifecycle thread.
      */
-    void grant() {
+    public void grant() {
         stage.compareAndSet(Stage.REQUESTED, Stage.GRANTED);
     }
 
     /**
-     * Forces a leadership transfer, because this member is unfit to lead. Called on the transfer thread. It bypasses
+     * Forces a leadership transfer, because this member is unfit to lead. Called on the lifecycle thread. It bypasses
      * the service thread, which may be blocked on the disk.
      */
-    void resign() {
+    public void resign() {
         stage.set(Stage.LEAVING);
     }
 
     /**
      * Refuses a requested leadership transfer, because only {@code reachable} other members respond and an election
-     * takes {@code needed}. Called on the transfer thread.
+     * takes {@code needed}. Called on the lifecycle thread.
      */
-    void refuse(final int needed, final int reachable) {
+    public void refuse(final int needed, final int reachable) {
         membersNeeded = needed;
         membersReachable = reachable;
         stage.compareAndSet(Stage.REQUESTED, Stage.REFUSED);
@@ -124,7 +132,7 @@ public final class LeadershipTransfer {
      * Lets a granted leadership transfer proceed, or clears a refused one. Called on the service thread after the reply
      * to the requester.
      */
-    void conclude() {
+    public void conclude() {
         if (!stage.compareAndSet(Stage.GRANTED, Stage.LEAVING)) {
             stage.compareAndSet(Stage.REFUSED, Stage.NONE);
         }
@@ -132,9 +140,9 @@ public final class LeadershipTransfer {
 
     /**
      * Cancels a leadership transfer that was granted, but that the service thread has not acted on in time. Called on
-     * the transfer thread.
+     * the lifecycle thread.
      */
-    void expire() {
+    public void expire() {
         stage.compareAndSet(Stage.GRANTED, Stage.NONE);
     }
 
@@ -142,7 +150,7 @@ public final class LeadershipTransfer {
      * Cancels any scheduled or pending leadership transfer, unless this member is already leaving the cluster for it.
      * Called on the service thread when the member is no longer the leader.
      */
-    void withdraw() {
+    public void withdraw() {
         isScheduled = false;
         final Stage before = stage.get();
         if (before != Stage.LEAVING) {
@@ -152,9 +160,9 @@ public final class LeadershipTransfer {
 
     /**
      * Completes a leadership transfer once this member has rejoined, so that another can be requested. Called on the
-     * transfer thread.
+     * lifecycle thread.
      */
-    void end() {
+    public void end() {
         stage.compareAndSet(Stage.LEAVING, Stage.NONE);
     }
 }

@@ -45,7 +45,7 @@ public final class MemberCore implements AutoCloseable {
      * Returns whether the consensus module's Aeron client has closed although the member is not leaving, as after a
      * media driver timeout. The module's agents then end, and not all of them report it.
      */
-    boolean hasEnded() {
+    public boolean hasEnded() {
         final Aeron current = aeron;
         return isActive && current != null && current.isClosed();
     }
@@ -73,7 +73,7 @@ public final class MemberCore implements AutoCloseable {
      * Leaves the cluster by closing the member's consensus module, service, journal and engine. The other members
      * notice immediately.
      */
-    void leave() {
+    public void leave() {
         isActive = false;
         counters = null;
         aeron = null;
@@ -102,12 +102,6 @@ public final class MemberCore implements AutoCloseable {
         return hasLeader;
     }
 
-    /** Returns whether the member has found a leader, and is still copying or replaying the log to follow it. */
-    public boolean isCatchingUp() {
-        final ElectionState step = electionStep();
-        return step != ElectionState.CLOSED && step.code() >= ElectionState.FOLLOWER_LOG_REPLICATION.code();
-    }
-
     /** Returns whether {@link #hasLeader}, which the member's watches poll, has ever been true. */
     public boolean hasEverHadLeader() {
         return hadLeader || hasLeader();
@@ -120,13 +114,13 @@ public final class MemberCore implements AutoCloseable {
     }
 
     /** Returns whether the consensus module is the leader, even if the service has not noticed yet. */
-    boolean isLeading() {
+    public boolean isLeading() {
         final ConsensusCounters current = counters;
         return current != null && current.isLeading();
     }
 
     /** Returns the election state: CLOSED for a leader or follower, and INIT while out of the cluster. */
-    ElectionState electionStep() {
+    public ElectionState electionStep() {
         final ConsensusCounters current = counters;
         return current == null ? ElectionState.INIT : current.electionStep();
     }

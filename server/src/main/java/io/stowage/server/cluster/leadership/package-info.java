@@ -3,7 +3,7 @@
  *
  * <p>Aeron Cluster cannot transfer leadership. The leader therefore leaves, the others hold an election, and it rejoins
  * as a follower. {@link io.stowage.server.cluster.leadership.LeadershipTransfer} is the state machine, and
- * {@link io.stowage.server.cluster.leadership.LeadershipTransferRunner} leaves and rejoins.
+ * {@code MemberLifecycle} leaves and rejoins.
  *
  * <ol>
  *   <li>The leader's service reads {@code cluster transfer-leader} from the log ({@code LeadershipControl.onCommand}),

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Triggers a snapshot on all members to bound the replay at startup, to reclaim disk space, or on request. Only the
- * leader can trigger one. Runs on its own thread.
+ * leader can trigger one.
  */
 public final class ClusterSnapshotSchedule implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterSnapshotSchedule.class);
@@ -53,13 +53,13 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         this.retention = retention;
         lightLoad = new LightLoadSnapshots(ctx.log().earlySnapshotBytes(), System.nanoTime());
         final Runnable check = () -> {
-            final boolean isDue = host.status().storage.wantsSnapshot.getAndSet(false)
+            final boolean isDue = host.status().storage.isSnapshotRequested()
                     || (ctx.snapshots().isOn() && isDue(position.getAsLong(), members.get()));
             if (isDue && hasSpace() && takeSnapshot.getAsBoolean()) {
                 LOGGER.debug("all members take a snapshot at about position {}", position.getAsLong());
             }
         };
-        task = new PeriodicTask("stowage-cluster-snapshots", CHECK_INTERVAL_MS, check, host.errors());
+        task = PeriodicTask.shared(CHECK_INTERVAL_MS, check, host.errors());
         task.start();
     }
 

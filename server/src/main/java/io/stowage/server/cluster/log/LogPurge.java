@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -79,14 +78,12 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
                         && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT
                         && sizes.containsKey(entry.recordingId))
                 .toList();
-        final List<Long> newestFirst = parts.stream()
+        final List<Long> positions = parts.stream()
                 .filter(entry -> entry.serviceId == ConsensusModule.Configuration.SERVICE_ID)
                 .map(entry -> entry.logPosition)
-                .distinct()
-                .sorted(Comparator.reverseOrder())
-                .limit(shortfallBytes > 0 ? 1 : keepSnapshots)
                 .toList();
-        final long oldest = newestFirst.isEmpty() ? 0 : newestFirst.getLast();
+        final RetentionRule rule = new RetentionRule(keepSnapshots, keepBytes);
+        final long oldest = rule.oldestSnapshot(positions, shortfallBytes > 0);
         final List<Long> kept = parts.stream()
                 .filter(entry -> entry.logPosition >= oldest)
                 .map(entry -> entry.recordingId)
@@ -103,8 +100,8 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
                 - surplus.stream().mapToLong(id -> sizes.getOrDefault(id, 0L)).sum();
         final long first = log.segmentBase(log.start());
         final long forSpace = missing > 0 ? first + missing + log.segmentLength() - 1 : 0;
-        final long dispensable = Math.min(oldest, Math.max(log.end() - keepBytes, forSpace));
-        final long base = log.segmentBase(Math.min(dispensable, needed));
+        final long dispensable = rule.logStart(oldest, log.end(), forSpace, UNBOUNDED);
+        final long base = log.segmentBase(rule.logStart(oldest, log.end(), forSpace, needed));
         if (base > first || !surplus.isEmpty()) {
             force(kept, log.recordingId());
         }

@@ -1,5 +1,7 @@
 package io.stowage.server.cluster.log;
 
+import io.stowage.server.ServerException;
+
 /**
  * The state of a member's replicated log at startup.
  *
@@ -20,6 +22,12 @@ public record LogState(Condition condition, long lastTerm, long end, String caus
         UNUSABLE,
         /** The member is new, or its directory was wiped. */
         EMPTY
+    }
+
+    /** Returns the failure with which a member stops after it has marked its log as unusable. */
+    public static ServerException cannotCatchUp(final String cause) {
+        return new ServerException("this member cannot catch up, because " + cause
+                + "; start it again, and it fetches the state from the leader");
     }
 
     public static LogState unusable(final String cause) {

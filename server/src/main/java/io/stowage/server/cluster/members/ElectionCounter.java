@@ -20,7 +20,7 @@ public final class ElectionCounter implements AutoCloseable {
     private final MappedByteBuffer mapping;
     private final CountersReader counters;
 
-    ElectionCounter(final String aeronDirectory) {
+    public ElectionCounter(final String aeronDirectory) {
         mapping = map(aeronDirectory);
         counters = countersOf(mapping);
     }
@@ -44,6 +44,15 @@ public final class ElectionCounter implements AutoCloseable {
                 ClusteredServiceContainer.Configuration.CLUSTER_ID_DEFAULT);
         return counter != CountersReader.NULL_COUNTER_ID
                 && counters.getCounterValue(counter) != ElectionState.CLOSED.code();
+    }
+
+    /** Returns whether the media driver has the counters of a consensus module, which may have closed. */
+    public boolean hasModule() {
+        return ClusterCounters.find(
+                        counters,
+                        AeronCounters.CLUSTER_CONSENSUS_MODULE_STATE_TYPE_ID,
+                        ClusteredServiceContainer.Configuration.CLUSTER_ID_DEFAULT)
+                != CountersReader.NULL_COUNTER_ID;
     }
 
     @Override

@@ -5,12 +5,14 @@ import io.stowage.codecs.MemberCredentialStatusDecoder;
 import io.stowage.codecs.MemberStateHashDecoder;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.engine.Engine;
+import io.stowage.engine.state.Troubles;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.agreement.CredentialReports;
 import io.stowage.server.cluster.agreement.MemberLimits;
 import io.stowage.server.cluster.agreement.StateHashes;
 import io.stowage.server.cluster.datagram.ChunkFeed;
 import io.stowage.server.cluster.leadership.LeadershipControl;
+import io.stowage.server.cluster.lifecycle.ElectionHistory;
 import io.stowage.server.cluster.members.MemberMoves;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
@@ -53,6 +55,12 @@ final class MemberCoordinator {
             credentials.addTo(faults);
             host.status().storage.damagedMembers.get().forEach(id -> faults.add(TroubleKind.STORAGE_DAMAGED, id));
             host.names().neededMtus.forEach((id, mtu) -> faults.add(TroubleKind.LARGE_PACKETS_LOST, id).expected = mtu);
+            final int elections = host.status().recentElections();
+            if (elections >= ElectionHistory.TOO_MANY) {
+                final Troubles.Trouble fault = faults.add(TroubleKind.ELECTIONS_REPEATED, ctx.memberId());
+                fault.found = elections;
+                fault.expected = ElectionHistory.WINDOW_MINUTES;
+            }
         });
         engine.memberStatusOfHost(host.statuses()::writeTo);
         this.moves = new MemberMoves(ctx, host.names(), engine, replies);

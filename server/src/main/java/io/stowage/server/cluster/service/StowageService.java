@@ -527,9 +527,10 @@ public final class StowageService implements ClusteredService {
             termLogger.onFeatureLevel(level);
         } else if (level >= FeatureLevel.V0_6 && !next.equals(engine.loggedLimits())) {
             raiseEntry(timestamp, next).write(level, release);
-            if (replies().isLeading() && ctx.snapshots().isOn()) {
+            if (ctx.snapshots().isOn()) {
                 // A new member does not know the limits of entries below level 6, so it must start after them.
-                host.status().storage.wantsSnapshot.set(true);
+                // Followers ask too, in case the leader fails first.
+                host.status().storage.requestSnapshotAfter(cluster().logPosition());
             }
         }
     }

@@ -2,10 +2,10 @@ package io.stowage.server.cluster.start;
 
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ClusterMembership;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronException;
@@ -25,10 +25,13 @@ import io.stowage.server.cluster.datagram.MemberDatagramListener;
 import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.join.Participant;
 import io.stowage.server.cluster.leadership.LeadershipTransfer;
-import io.stowage.server.cluster.leadership.LeadershipTransferRunner;
 import io.stowage.server.cluster.leadership.LogProgress;
 import io.stowage.server.cluster.leadership.MaintenanceWatch;
 import io.stowage.server.cluster.leadership.MemberCore;
+import io.stowage.server.cluster.lifecycle.Candidacy;
+import io.stowage.server.cluster.lifecycle.MemberLifecycle;
+import io.stowage.server.cluster.lifecycle.MemberObservation;
+import io.stowage.server.cluster.lifecycle.MemberState;
 import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRetention;
@@ -46,6 +49,7 @@ import io.stowage.server.cluster.service.MemberJournal;
 import io.stowage.server.cluster.service.MemberProgress;
 import io.stowage.server.cluster.service.StowageService;
 import io.stowage.server.cluster.status.MemberStatuses;
+import io.stowage.server.cluster.status.StateFile;
 import io.stowage.server.cluster.status.StatusExchange;
 import io.stowage.server.config.EncryptionMode;
 import io.stowage.server.door.DoorHost;
@@ -85,12 +89,6 @@ import org.slf4j.LoggerFactory;
 public final class MemberAssembly implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberAssembly.class);
 
-    /**
-     * The backlog of committed but unapplied log below which a member counts as ready. It allows for normal lag under
-     * load.
-     */
-    private static final long CAUGHT_UP_BYTES = 16 << 20;
-
     /** A backlog of this size explains why a session does not open in time. */
     private static final long BUSY_BYTES = 64 << 10;
 
@@ -109,6 +107,9 @@ public final class MemberAssembly implements AutoCloseable {
     private final MemberFailure failure;
     private final MemberProgress memberProgress = new MemberProgress();
     private final MemberStatuses statuses = new MemberStatuses();
+    private final LeadershipTransfer transfer = new LeadershipTransfer(this::wakeLifecycle);
+    private final Candidacy candidacy;
+    private final LifecycleRunner lifecycle;
     private final MemberCore core = new MemberCore(this::launch);
     private volatile @Nullable MemberHost shared;
 
@@ -141,7 +142,8 @@ public final class MemberAssembly implements AutoCloseable {
         host.openMonitoring();
         new SnapshotStore(ctx.directory()).deleteUnfinished();
 
-        this.gate = new JoinGate(ctx, names, encryption, new Voter(), host.storageErrors());
+        final Voter voter = new Voter();
+        this.gate = new JoinGate(ctx, names, encryption, voter, host.storageErrors());
         status.driver(host.keep(EmbeddedDriver.launch(
                 ctx.media(),
                 ctx.sessions(),
@@ -153,6 +155,20 @@ public final class MemberAssembly implements AutoCloseable {
         });
         this.datagramListener = openDatagramListener(names);
         host.keep(gate);
+        final MemberWorkers workers =
+                host.keep(new MemberWorkers(ctx, gate, core, contexts::ownArchive, this::wakeLifecycle));
+        this.candidacy = new Candidacy(ctx.elections().electionTimeoutNs());
+        this.lifecycle = host.keep(new LifecycleRunner(
+                new MemberLifecycle(
+                        LifecycleRunner.settings(ctx), workers, transfer, candidacy, status.storage, System.nanoTime()),
+                this::observe,
+                cause -> {
+                    voter.fail(cause);
+                    onTerminated();
+                }));
+        status.member(
+                () -> lifecycle.status().state().label(),
+                () -> lifecycle.status().recentElections());
         failure.leavesWhen(() -> !core.isActive());
         gate.queryMembers();
         host.supervise(this::progress, this::isBusy, this::onFailure);
@@ -161,6 +177,7 @@ public final class MemberAssembly implements AutoCloseable {
         final String stalled = "the log, which commits nothing; check the members' disks and network, and its MTU";
         host.checks().add(stalled, () -> log.sample(ticks.getAsBoolean(), commitPosition(), System.nanoTime()));
         host.keep(LeaderWatch.start(ctx.media().aeronDirectoryName(), core::hasLeader, errors));
+        host.keep(new StateFile(ctx.media().aeronDirectoryName(), status::memberState, errors));
         host.watchSecrets();
         if (ctx.isJournalOn()) {
             // A suspended journal has no files, and so nothing to take a snapshot of.
@@ -178,8 +195,13 @@ public final class MemberAssembly implements AutoCloseable {
                     datagramListener == null ? null : new DoorHost.ChunkWay(datagramListener.link(), datagramListener));
         }
         logStart();
-        gate.open();
-        status.waitsFor(this::notReadyReason);
+        lifecycle.runFirstSteps(ctx.members().size() == 1);
+        if (lifecycle.status().state() == MemberState.WAITING) {
+            gate.bindPort();
+        }
+        workers.detach();
+        lifecycle.start();
+        status.waitsFor(() -> lifecycle.status().awaited());
         status.startsWhile(this::isStarting);
     }
 
@@ -196,7 +218,6 @@ public final class MemberAssembly implements AutoCloseable {
             final LogRetention retention = new LogRetention(
                     ctx, host, contexts::ownArchive, core::snapshotCount, MemberAssembly.this::isLeader);
             retention.reclaimAtStart();
-            final LeadershipTransfer transfer = new LeadershipTransfer();
 
             shared = new MemberHost(
                     failure,
@@ -213,17 +234,6 @@ public final class MemberAssembly implements AutoCloseable {
                     errors);
             HostDirectory.writeMemberNumber(ctx.directory(), ctx.memberId());
             opened.keep(core).join();
-            opened.keep(new LeadershipTransferRunner(
-                            ctx,
-                            directory(CLUSTER),
-                            transfer,
-                            core,
-                            statuses,
-                            host.checks(),
-                            memberProgress::logPosition,
-                            failure::stop,
-                            MemberAssembly.this::onTerminated))
-                    .start();
             opened.keep(moves.start());
             opened.keep(retention.start());
             opened.keep(new ClusterSnapshotSchedule(
@@ -273,27 +283,36 @@ public final class MemberAssembly implements AutoCloseable {
         }
 
         @Override
-        public AeronArchive.Context archive() {
-            return contexts.ownArchive();
+        public void onObservation() {
+            wakeLifecycle();
         }
     }
 
-    private String notReadyReason() {
-        final String awaited = gate.awaited();
-        if (!awaited.isEmpty()) {
-            return awaited;
+    private void wakeLifecycle() {
+        lifecycle.wake();
+    }
+
+    private MemberObservation observe() {
+        if (core.hasEnded() && isRunning()) {
+            onTerminated();
         }
-        if (!core.isActive()) {
-            return "another member to become leader, before it rejoins";
-        }
-        if (core.isCatchingUp()) {
-            return "the log: it is catching up with the leader";
-        }
-        if (!core.hasLeader()) {
-            return "a leader: a majority of the members " + ctx.members() + " must run and reach each other";
-        }
-        final long behind = core.commitPosition() - memberProgress.logPosition();
-        return behind < CAUGHT_UP_BYTES ? "" : "the log: " + behind + " committed bytes are not applied yet";
+        return new MemberObservation(
+                isRunning(),
+                gate.ownState(),
+                gate.logCause(),
+                new MemberObservation.Consensus(
+                        core.electionStep(), core.isLeading(), core.commitPosition(), memberProgress.logPosition()),
+                gate.peers(),
+                statuses.current(System.nanoTime()),
+                host.checks().isUnfit() ? host.checks().cause() : "",
+                System.currentTimeMillis());
+    }
+
+    /** Runs in each duty cycle of the consensus module. */
+    private void applyCandidacy(final ConsensusModule.Context module, final long nowMs) {
+        final boolean isLeader = module.clusterNodeRoleCounter().getPlain() == Cluster.Role.LEADER.code();
+        final boolean isElecting = module.electionStateCounter().getPlain() != ElectionState.CLOSED.code();
+        gate.abstention().set(module, candidacy.abstains(isLeader, isElecting, TimeUnit.MILLISECONDS.toNanos(nowMs)));
     }
 
     private @Nullable MemberDatagramListener openDatagramListener(final MemberNameResolver names) {
@@ -336,12 +355,14 @@ public final class MemberAssembly implements AutoCloseable {
                 .errorHandler(host.storageErrors())
                 .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
+        joined.keep(candidacy::onLeft);
         final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition);
         final ConsensusModule launched = joined.keep(gate.launch(
                 contexts.consensus(limits.rulesHash(), () -> memberProgress.position() > 0, gate)
                         .clusterTimeConsumerSupplier(module -> new CatchUpBackoff(module)
                                 .andThen(time -> pacing.onCycle(module, time))
                                 .andThen(time -> AeronContexts.allowLocalIngress(module))
+                                .andThen(time -> applyCandidacy(module, time))
                                 .andThen(gate.observer(module, () -> statuses.flushNs(ctx.memberId()))))
                         .threadFactory(coreThreads())
                         .errorHandler(gate::onConsensusError)
@@ -372,7 +393,7 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     public boolean isStarting() {
-        return isRunning() && !core.hasEverHadLeader() && !gate.isMajorityOverdue();
+        return isRunning() && lifecycle.status().isStarting();
     }
 
     public boolean isRunning() {

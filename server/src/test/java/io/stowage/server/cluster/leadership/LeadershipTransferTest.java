@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class LeadershipTransferTest {
-    private final LeadershipTransfer transfer = new LeadershipTransfer();
+    private final LeadershipTransfer transfer = new LeadershipTransfer(() -> {});
 
     @Test
     void shouldPassThroughAllStagesOfATransfer() {

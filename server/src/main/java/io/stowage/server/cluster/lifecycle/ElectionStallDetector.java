@@ -1,9 +1,11 @@
-package io.stowage.server.cluster.leadership;
+package io.stowage.server.cluster.lifecycle;
 
 import io.aeron.cluster.ElectionState;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Detects a member that makes no progress in an election. Aeron Cluster has no timeout while it waits for the service,
@@ -15,6 +17,8 @@ import java.util.concurrent.TimeUnit;
  * thread-safe.
  */
 final class ElectionStallDetector {
+    private static final Logger LOGGER = LoggerFactory.getLogger(ElectionStallDetector.class);
+
     enum Verdict {
         WAIT,
         /** Log the wait without a warning, because the members may still be starting. */
@@ -61,6 +65,27 @@ final class ElectionStallDetector {
         firstRejoinNs = Math.clamp(REJOIN_NS, 5 * timeoutNs, REJOIN_AFTER * timeoutNs);
         rejoinTimeoutNs = firstRejoinNs;
         reset();
+    }
+
+    /** Logs a stall, and returns whether the member should leave the cluster and rejoin. */
+    boolean isStuck(final int member, final MemberObservation.Consensus seen, final long nowNs) {
+        final Verdict verdict = check(seen.step(), seen.commitPosition() + seen.appliedPosition(), nowNs);
+        if (verdict == Verdict.STARTING) {
+            LOGGER.info("member {} is still starting, at step {} of the election", member, seen.step());
+        } else if (verdict != Verdict.WAIT) {
+            LOGGER.warn(
+                    "member {} has made no progress for {} s, at step {} of the election; it has read the log up"
+                            + " to position {}, and applied it up to {}: {}",
+                    member,
+                    stalledSeconds(),
+                    seen.step(),
+                    seen.commitPosition(),
+                    seen.appliedPosition(),
+                    verdict == Verdict.REJOIN
+                            ? "it will leave the cluster and rejoin"
+                            : "check that a majority of the members is running and can reach it, and see 'stowage errors'");
+        }
+        return verdict == Verdict.REJOIN;
     }
 
     /**

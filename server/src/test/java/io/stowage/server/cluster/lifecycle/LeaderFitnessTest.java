@@ -1,9 +1,9 @@
-package io.stowage.server.cluster.leadership;
+package io.stowage.server.cluster.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.wire.MemberStatus;
-import io.stowage.server.cluster.leadership.LeaderFitness.Fault;
+import io.stowage.server.cluster.lifecycle.LeaderFitness.Fault;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

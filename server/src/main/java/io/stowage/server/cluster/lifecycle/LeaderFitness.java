@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.leadership;
+package io.stowage.server.cluster.lifecycle;
 
 import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.server.cluster.status.FlushLatency;

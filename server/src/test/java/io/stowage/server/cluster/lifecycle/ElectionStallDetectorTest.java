@@ -1,4 +1,4 @@
-package io.stowage.server.cluster.leadership;
+package io.stowage.server.cluster.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

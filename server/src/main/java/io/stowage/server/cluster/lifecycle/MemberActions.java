@@ -1,0 +1,47 @@
+package io.stowage.server.cluster.lifecycle;
+
+import io.stowage.server.cluster.join.ClusterIdentity;
+import io.stowage.server.cluster.join.JoinRules;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The blocking work of a member. No method blocks: each returns a future, which fails if the member cannot go on. Changes
+ * run one after the other, in the order of the calls. Queries do not wait for changes.
+ */
+public interface MemberActions {
+    /** Copies the leader's state into the staging directory. The result is false if it failed or was abandoned. */
+    CompletableFuture<Boolean> fetch(JoinRules.Fetch leader);
+
+    /** Ends the running fetch soon. */
+    void abandonFetch();
+
+    /** Replaces the log with the fetched one, and votes only after {@code votedTerm}. False leaves the old log. */
+    CompletableFuture<Boolean> install(ClusterIdentity identity, long votedTerm);
+
+    /** Records the decision to vote with the present log. An empty log gets the identity and the term. */
+    CompletableFuture<?> keepLog(JoinRules.Join join, long votedTerm);
+
+    /** Records that the log has every acknowledged entry. */
+    CompletableFuture<?> markIntact();
+
+    /** Makes the next start fetch the state, or keep this log if the others have no leader. */
+    CompletableFuture<?> markIncomplete(String cause);
+
+    /** Makes the next start fetch the state. */
+    CompletableFuture<?> markUnusable(String cause);
+
+    /** Starts the archive, the engine and the consensus module. From then on the member votes. Called once. */
+    CompletableFuture<?> start();
+
+    /** Closes the engine and the consensus module. The other members notice at once. */
+    CompletableFuture<?> leave();
+
+    /** Starts them again. */
+    CompletableFuture<?> rejoin();
+
+    /** A query: counts the followers that report to this leader from now on, until {@code wanted} have or time is up. */
+    CompletableFuture<Integer> countFollowers(int wanted);
+
+    /** A query: reads where this member's log ends, or -1 if that is not known. */
+    CompletableFuture<Long> readLogEnd();
+}

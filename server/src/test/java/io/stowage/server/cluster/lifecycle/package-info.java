@@ -1,0 +1,4 @@
+@NullMarked
+package io.stowage.server.cluster.lifecycle;
+
+import org.jspecify.annotations.NullMarked;
