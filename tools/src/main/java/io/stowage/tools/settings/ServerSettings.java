@@ -17,6 +17,7 @@ import io.stowage.server.session.SessionContext;
 import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.tools.cli.Version;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -173,7 +174,8 @@ public final class ServerSettings {
     private static void secrets(final Settings settings, final Path directory, final SessionContext sessions) {
         final String configured = settings.string(Key.SERVER_SECRETS_FILE);
         final Path file = directory.resolve(configured.isEmpty() ? DataDirectory.SECRETS : configured);
-        if (!configured.isEmpty() || Files.exists(file)) {
+        // A link to a missing file means that the secrets are not mounted, not that there are none.
+        if (!configured.isEmpty() || Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             sessions.secretsFile(file);
         } else {
             sessions.awaitSecretsFile(file);
