@@ -152,13 +152,25 @@ public record JoinRules(
      * can supply the state. Members of that majority with superseded damage take turns, by ID.
      */
     public boolean mayLeaveForRepair() {
-        final List<PeerState> suppliers = cluster()
+        final List<PeerState> suppliers = suppliers();
+        final boolean isNext = !suppliers.contains(own)
+                || suppliers.stream().noneMatch(peer -> peer.readableFrom() != 0 && peer.member() < own.member());
+        return own.readableFrom() != 0 && isNext && canSupplyStateTo(own);
+    }
+
+    /** Returns whether a majority without the given member has a leader and a readable state. */
+    public boolean canSupplyStateTo(final PeerState member) {
+        return suppliers().stream()
+                        .filter(other -> other.member() != member.member())
+                        .count()
+                >= majority();
+    }
+
+    private List<PeerState> suppliers() {
+        return cluster()
                 .filter(peer -> peer.hasLeader() && peer.condition() == Condition.INTACT)
                 .filter(peer -> peer.readableFrom() != StorageStatus.NEEDS_SNAPSHOT)
                 .toList();
-        final boolean isNext = !suppliers.contains(own)
-                || suppliers.stream().noneMatch(peer -> peer.readableFrom() != 0 && peer.member() < own.member());
-        return own.readableFrom() != 0 && isNext && suppliers.size() - (suppliers.contains(own) ? 1 : 0) >= majority();
     }
 
     /** Returns the cluster identity that a majority of the members shares, if it differs from this member's. */

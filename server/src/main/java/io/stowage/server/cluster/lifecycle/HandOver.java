@@ -45,6 +45,10 @@ final class HandOver {
         final LeaderFitness.Fault fault = fitness.check(isLeading, seen.statuses(), nowNs, seen.epochMs());
         final boolean isUnfit =
                 fault != null || (isLeading && !seen.stalledStage().isEmpty());
+        // A leader that serves nobody cannot supply the state for a repair either, so its staying would not help.
+        final boolean isServing =
+                fault != LeaderFitness.Fault.DISK_HUNG && seen.stalledStage().isEmpty();
+        final int leaving = isServing ? leavingForRepair(rules) : 0;
         final Stage stage = transfer.stage();
         if (stage == Stage.LEAVING) {
             if (nowNs - grantedAtNs >= REPLY_NS) {
@@ -55,18 +59,17 @@ final class HandOver {
                 transfer.expire();
             }
         } else if (stage == Stage.REQUESTED) {
-            countSuccessors(rules, nowNs).ifPresent(successors -> grantOrRefuse(successors, nowNs));
+            countSuccessors(leaving, nowNs).ifPresent(successors -> grantOrRefuse(successors, nowNs));
         } else if (!isUnfit) {
             followers = null;
-        } else if (canElect(countSuccessors(rules, nowNs).orElse(0))) {
+        } else if (canElect(countSuccessors(leaving, nowNs).orElse(0))) {
             return Optional.of(resign(fault, seen, nowNs));
         }
         return Optional.empty();
     }
 
     /** Returns how many followers would remain, or nothing while they are being counted. */
-    private OptionalInt countSuccessors(final JoinRules rules, final long nowNs) {
-        final int leaving = leavingForRepair(rules);
+    private OptionalInt countSuccessors(final int leaving, final long nowNs) {
         if (followers == null) {
             followers = actions.countFollowers(settings.majority() + leaving);
             countedFromNs = nowNs;
@@ -84,7 +87,7 @@ final class HandOver {
     /** A follower with damaged data restarts soon, and relies on this leader's staying. */
     private static int leavingForRepair(final JoinRules rules) {
         return (int) rules.peers().stream()
-                .filter(peer -> peer.hasLeader() && peer.readableFrom() != 0)
+                .filter(peer -> peer.hasLeader() && peer.readableFrom() != 0 && rules.canSupplyStateTo(peer))
                 .count();
     }
 

@@ -100,7 +100,8 @@ public final class MemberLifecycle {
         candidacy.review(rules);
         try {
             step(nowNs, seen, rules);
-        } catch (final RuntimeException | Error cause) {
+        } catch (final Throwable cause) {
+            // This includes the checked exceptions that Aeron throws without declaring them.
             enter(MemberState.STOPPED, nowNs, "it cannot go on");
             throw cause;
         } finally {
