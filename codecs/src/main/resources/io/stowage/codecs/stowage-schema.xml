@@ -2134,7 +2134,8 @@
     <field name="credential" id="9" type="CredentialKind" sinceVersion="5" description="How the client authenticated"/>
     <field name="name" id="10" type="Name" sinceVersion="5" description="Name in the certificate of a TLS client, for the audit trail"/>
     <field name="address" id="11" type="Name" sinceVersion="5" description="IP address of a TLS client, for the audit trail"/>
-    <field name="limits" id="12" type="LimitValues" sinceVersion="6" description="If given in the first session of a cluster, it starts with these limits, at feature level 6"/>
+    <field name="limits" id="12" type="LimitValues" sinceVersion="6" description="If given in the first session of a cluster, it starts with these limits, at the level below"/>
+    <field name="level" id="13" type="uint16" presence="optional" sinceVersion="7" description="Feature level at which a cluster starts with these limits; not sent: 6"/>
   </sbe:message>
 
   <sbe:message name="RaiseLevel" id="405" sinceVersion="2" description="Later log entries are processed at a higher feature level, or with other limits">

@@ -8,7 +8,6 @@ import io.aeron.cluster.client.ClusterEvent;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.state.FeatureLevel;
-import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
 import io.stowage.server.UpgradePolicy;
 import io.stowage.server.aeron.Abstention;
@@ -23,6 +22,7 @@ import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.LossMarker;
 import io.stowage.server.cluster.members.MemberNameResolver;
+import io.stowage.server.cluster.session.InitialRules;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.lifecycle.ResourceStack;
@@ -99,7 +99,9 @@ public final class JoinGate implements AutoCloseable {
         } catch (final IOException e) {
             throw failure(e);
         }
-        own.offer = ctx.upgradePolicy() == UpgradePolicy.AUTO ? ctx.configuredLimits() : null;
+        own.offer = ctx.upgradePolicy() == UpgradePolicy.AUTO
+                ? new InitialRules(FeatureLevel.NEWEST, ctx.configuredLimits())
+                : null;
         terms = new TermGuard(
                 ctx.elections().queryTimeoutNs() + ctx.elections().longestCandidateTimeoutNs(),
                 canCandidateHide() ? BallotBackoff.LONGEST_NS : 0);
@@ -190,9 +192,9 @@ public final class JoinGate implements AutoCloseable {
         CloseHelper.close(port);
     }
 
-    /** Returns the limits with which a new cluster starts, or empty if it must start at feature level 1. */
-    public Optional<LoggedLimits> initialLimits() {
-        return Objects.requireNonNull(watch).initialLimits();
+    /** Returns the level and limits with which a new cluster starts, or empty if it must start at feature level 1. */
+    public Optional<InitialRules> initialRules() {
+        return Objects.requireNonNull(watch).initialRules();
     }
 
     /**

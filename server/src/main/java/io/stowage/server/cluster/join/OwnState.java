@@ -3,17 +3,17 @@ package io.stowage.server.cluster.join;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
-import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.cluster.join.PeerState.Activity;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.cluster.session.InitialRules;
 import io.stowage.server.snapshot.StorageStatus;
 import org.jspecify.annotations.Nullable;
 
 /** This member's {@link PeerState}: what recovery found on disk, and what the consensus module has done since. Thread-safe. */
 final class OwnState {
-    /** The limits with which this member would start a new cluster; null if it holds the feature level. */
-    volatile @Nullable LoggedLimits offer;
+    /** The level and limits with which this member would start a new cluster; null if it holds the feature level. */
+    volatile @Nullable InitialRules offer;
 
     private final int member;
     private final StorageStatus storage;

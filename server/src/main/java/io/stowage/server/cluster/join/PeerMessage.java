@@ -3,9 +3,11 @@ package io.stowage.server.cluster.join;
 import io.aeron.protocol.HeaderFlyweight;
 import io.stowage.codecs.LimitValuesDecoder;
 import io.stowage.codecs.LimitValuesEncoder;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.members.ListedHosts;
+import io.stowage.server.cluster.session.InitialRules;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token identifies a query, and is repeated in its reply.
  * @param duplicateAddress in a reply, the address of another process that recently used the requester's member ID; otherwise empty.
- * @param offer in a reply, the limits with which the member would start a new cluster; null if it needs feature level 1.
+ * @param offer in a reply, the level and limits with which the member would start a new cluster; null if it needs feature level 1.
  */
 record PeerMessage(
         boolean isReply,
@@ -33,7 +35,7 @@ record PeerMessage(
         PeerState state,
         ListedHosts hosts,
         String duplicateAddress,
-        @Nullable LoggedLimits offer) {
+        @Nullable InitialRules offer) {
     static final int MAX_LENGTH = 8 << 10;
 
     /** The Aeron header: frame length 0, version 0, no flags, and the extension type. */
@@ -70,8 +72,9 @@ record PeerMessage(
             out.writeLong(state.lastBackupMs());
             if (offer != null) {
                 final byte[] limits = new byte[LimitValuesEncoder.ENCODED_LENGTH];
-                offer.encode(new LimitValuesEncoder().wrap(new UnsafeBuffer(limits), 0));
+                offer.limits().encode(new LimitValuesEncoder().wrap(new UnsafeBuffer(limits), 0));
                 out.write(limits);
+                out.writeShort(offer.level());
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
@@ -109,7 +112,10 @@ record PeerMessage(
                     new PeerState(member, identity, condition, activity, term, end, votedTerm, readableFrom, backupMs);
 
             final UnsafeBuffer rest = new UnsafeBuffer(in.readNBytes(LimitValuesDecoder.ENCODED_LENGTH));
-            final LoggedLimits offer = LoggedLimits.decode(new LimitValuesDecoder().wrap(rest, 0), rest.capacity());
+            final LoggedLimits limits = LoggedLimits.decode(new LimitValuesDecoder().wrap(rest, 0), rest.capacity());
+            // Release 0.6 sends its limits without a level.
+            final int level = in.available() == 0 ? FeatureLevel.V0_6 : in.readUnsignedShort();
+            final InitialRules offer = limits == null ? null : new InitialRules(level, limits);
 
             return new PeerMessage(isReply, token, state, new ListedHosts(generation, hosts), duplicate, offer);
         } catch (final IOException | IndexOutOfBoundsException malformed) {

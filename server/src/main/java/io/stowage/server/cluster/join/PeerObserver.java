@@ -1,9 +1,9 @@
 package io.stowage.server.cluster.join;
 
-import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.RecordedLog;
+import io.stowage.server.cluster.session.InitialRules;
 import io.stowage.server.encryption.EncryptionWatch;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
@@ -99,15 +99,15 @@ final class PeerObserver implements AutoCloseable {
     }
 
     /**
-     * Returns the limits for a new cluster that suit every member seen so far, or empty if they are no majority, or if
-     * one holds the feature level or runs an earlier release. Thread-safe.
+     * Returns the level and limits for a new cluster that suit every member seen so far, or empty if they are no majority, or if
+     * one holds the feature level or runs a release before 0.6. Thread-safe.
      */
-    Optional<LoggedLimits> initialLimits() {
-        Optional<LoggedLimits> common = Optional.ofNullable(own.offer);
+    Optional<InitialRules> initialRules() {
+        Optional<InitialRules> common = Optional.ofNullable(own.offer);
         int count = 1;
         for (final PeerMessage reply : probe.lastReplies()) {
             if (own.get().isOfSameCluster(reply.state())) {
-                final LoggedLimits offer = reply.offer();
+                final InitialRules offer = reply.offer();
                 common = offer == null ? Optional.empty() : common.map(offer::min);
                 count++;
             }

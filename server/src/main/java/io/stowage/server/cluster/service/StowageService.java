@@ -38,6 +38,7 @@ import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.cluster.session.EngineSessionIds;
+import io.stowage.server.cluster.session.InitialRules;
 import io.stowage.server.cluster.session.Principal;
 import io.stowage.server.events.EventRecorder;
 import io.stowage.server.host.FeatureLevelUpgrade;
@@ -508,15 +509,17 @@ public final class StowageService implements ClusteredService {
 
     /** Creates the cluster's state from its first session, and so before any command. */
     private void startCluster(final Principal first, final long timestamp) {
-        final LoggedLimits initial = first.initialLimits();
+        final InitialRules initial = first.initialRules();
         apply(timestamp, hostFrames.clusterStart(first.clusterHigh(), first.clusterLow(), first.seed()));
         if (initial == null) {
             refreshLimits();
         } else {
-            raise(FeatureLevel.V0_6, FeatureLevel.release(FeatureLevel.V0_6), initial, timestamp);
+            // A later release's level stops this member at the leader's message below, which names that release.
+            final int level = Math.min(initial.level(), FeatureLevel.NEWEST);
+            raise(level, FeatureLevel.release(level), initial.limits(), timestamp);
             if (replies().isLeading()) {
-                // An earlier release that joins late ignores the session's limits, but stops at this message.
-                host.hashPublisher().raiseLevel(engine.level(), initial);
+                // An earlier release that joins late ignores the session's level, but stops at this message.
+                host.hashPublisher().raiseLevel(engine.level(), initial.limits());
             }
         }
         scheduleTick(timestamp + ctx.tickIntervalMs());

@@ -3,7 +3,6 @@ package io.stowage.server.cluster.session;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.stowage.codecs.wire.SessionProof;
-import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.session.Admission;
 import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ClientIdentity;
@@ -53,7 +52,7 @@ public final class ClusterAuthenticator implements Authenticator {
     private final LinkedHashMap<Long, Handshake> handshakes = new LinkedHashMap<>();
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
-    private Supplier<Optional<LoggedLimits>> initialLimits = Optional::empty;
+    private Supplier<Optional<InitialRules>> initialRules = Optional::empty;
 
     /** The state of a handshake in progress. */
     private static final class Handshake {
@@ -87,8 +86,8 @@ public final class ClusterAuthenticator implements Authenticator {
     }
 
     /** Sets the source of the limits that sessions carry while the cluster has no state. */
-    public void initialLimits(final Supplier<Optional<LoggedLimits>> source) {
-        initialLimits = source;
+    public void initialRules(final Supplier<Optional<InitialRules>> source) {
+        initialRules = source;
     }
 
     /** Returns the limit on concurrent handshakes, above which connections are rejected. */
@@ -180,7 +179,7 @@ public final class ClusterAuthenticator implements Authenticator {
                 handshake.identity.kind(),
                 handshake.identity.secretId(),
                 settings.relayedOrigins().of(handshake.claim.incarnation(), handshake.identity.kind()),
-                isStarted.getAsBoolean() ? null : initialLimits.get().orElse(null));
+                isStarted.getAsBoolean() ? null : initialRules.get().orElse(null));
         if (sessionProxy.authenticate(principal.encode())) {
             settings.refusals().note(handshake.claim, NO_ADDRESS, null);
             handshakes.remove(sessionProxy.sessionId());

@@ -8,6 +8,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionPrincipalDecoder;
 import io.stowage.codecs.SessionPrincipalEncoder;
 import io.stowage.codecs.wire.FirstBlock;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.session.ClientOrigin;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param credential how the client authenticated.
  * @param secretId the hash of its secret.
  * @param origin the name and address of a TLS client.
- * @param initialLimits the limits with which the first session starts a cluster at feature level 6; null for level 1.
+ * @param initialRules the level and limits with which the first session starts a cluster; null for level 1.
  */
 public record Principal(
         long clusterHigh,
@@ -38,7 +39,7 @@ public record Principal(
         CredentialKind credential,
         long secretId,
         ClientOrigin origin,
-        @Nullable LoggedLimits initialLimits) {
+        @Nullable InitialRules initialRules) {
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SessionPrincipalEncoder.BLOCK_LENGTH;
 
     /** The length of the fields that all versions have, because the leader may run an older release. */
@@ -64,8 +65,9 @@ public record Principal(
                 .secretId(secretId)
                 .started(isStarted ? BooleanType.TRUE : BooleanType.FALSE);
         origin.writeTo(encoder);
-        if (initialLimits != null) {
-            initialLimits.encode(encoder.limits());
+        if (initialRules != null) {
+            encoder.level(initialRules.level());
+            initialRules.limits().encode(encoder.limits());
         }
         return bytes;
     }
@@ -98,6 +100,15 @@ public record Principal(
                 header.blockLength() > SessionPrincipalDecoder.addressEncodingOffset()
                         ? new ClientOrigin(principal.name(), principal.address())
                         : ClientOrigin.UNKNOWN,
-                LoggedLimits.decode(principal.limits(), principal.limit()));
+                initialRules(principal));
+    }
+
+    private static @Nullable InitialRules initialRules(final SessionPrincipalDecoder principal) {
+        final LoggedLimits limits = LoggedLimits.decode(principal.limits(), principal.limit());
+        if (limits == null) {
+            return null;
+        }
+        final boolean isFromRelease06 = principal.level() == SessionPrincipalDecoder.levelNullValue();
+        return new InitialRules(isFromRelease06 ? FeatureLevel.V0_6 : principal.level(), limits);
     }
 }

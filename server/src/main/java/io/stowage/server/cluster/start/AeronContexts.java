@@ -159,7 +159,7 @@ final class AeronContexts {
     ConsensusModule.Context consensus(final long rulesHash, final BooleanSupplier hasState, final JoinGate gate) {
         final ClusterAuthenticator authenticator = new ClusterAuthenticator(
                 ctx.clusterId(), rulesHash, ctx.sessions(), ctx.members().areLoopback(), hasState);
-        authenticator.initialLimits(gate::initialLimits);
+        authenticator.initialRules(gate::initialRules);
         final ConsensusModule.Context module = new ConsensusModule.Context();
         return module.aeronDirectoryName(ctx.media().aeronDirectoryName())
                 .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
