@@ -149,6 +149,7 @@ class TlsMembersTest {
                 && table.contains("wrong name");
         await(() -> overTls("cluster", "status").out(), isComplete);
         await(() -> run(id, "cluster", "status").out(), isComplete);
+        await(() -> run(id, "cluster", "status").out(), table -> table.contains("following"));
         await(
                 () -> run(
                                 id,
