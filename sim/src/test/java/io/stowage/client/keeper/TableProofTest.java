@@ -119,7 +119,8 @@ class TableProofTest extends StoreFixture {
 
         assertThat(start(new MemoryTable())).isEqualTo(Reason.NONE);
 
-        assertThat(findings()).containsExactly(TroubleKind.DISKS_UNLISTED);
+        // The segments that were last reported are gone, which an operator must accept.
+        assertThat(findings()).containsExactly(TroubleKind.DISKS_UNLISTED, TroubleKind.TABLE_INCOMPLETE);
         assertThat(store.errors).anyMatch(error -> error.contains("without the listings"));
     }
 
