@@ -2,8 +2,10 @@ package io.stowage.server.cluster.lifecycle;
 
 import io.stowage.server.cluster.join.JoinRules;
 import io.stowage.server.cluster.join.PeerState;
+import io.stowage.server.cluster.join.PeerState.Activity;
 import io.stowage.server.cluster.log.LogState.Condition;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Keeps a member that has lost the leadership from winning it again for a while. Its log is the longest, so a leader with a
@@ -18,6 +20,9 @@ public final class Candidacy {
     /** The others notice the loss within one election timeout, and get another for their ballots. */
     private static final int GRACE_TIMEOUTS = 2;
 
+    /** When a link returns, the replies do not all arrive at once. A voter counts as gone only after this time. */
+    private static final int ABSENCE_TIMEOUTS = 3;
+
     /** What the other members can do without this one. */
     private enum Others {
         HAVE_LEADER,
@@ -27,6 +32,7 @@ public final class Candidacy {
 
     private final long timeoutNs;
     private volatile Others others = Others.CANNOT_ELECT;
+    private OptionalLong votersMissingSinceNs = OptionalLong.empty();
     private boolean wasLeader;
     private long lostAtNs;
     private long backoffNs;
@@ -57,23 +63,42 @@ public final class Candidacy {
         wasLeader = false;
     }
 
-    void review(final JoinRules rules) {
+    void review(final JoinRules rules, final long nowNs) {
         // A member that is cut off has no current replies, which says nothing about the others.
-        final List<PeerState> peers = rules.reachesMajority() ? rules.peers() : rules.lastKnown();
-        int voters = 0;
-        for (final PeerState peer : peers) {
-            // Members that may have lost entries must not elect one another, if this member can prevent that.
-            if (rules.own().isOfSameCluster(peer) && peer.isVoting() && peer.condition() == Condition.INTACT) {
-                voters++;
-            }
+        if (!rules.reachesMajority() || canElect(rules.peers(), rules)) {
+            votersMissingSinceNs = OptionalLong.empty();
+        } else if (votersMissingSinceNs.isEmpty()) {
+            votersMissingSinceNs = OptionalLong.of(nowNs);
         }
-        if (voters < rules.majority()) {
+        final boolean areVotersGone = nowNs - votersMissingSinceNs.orElse(nowNs) > ABSENCE_TIMEOUTS * timeoutNs;
+
+        if (areVotersGone || !canElect(rules.lastKnown(), rules)) {
             others = Others.CANNOT_ELECT;
         } else if (!rules.own().hasLeader() && rules.confirmedLeader().isPresent()) {
             others = Others.HAVE_LEADER;
         } else {
             others = Others.MAY_ELECT;
         }
+    }
+
+    private static boolean canElect(final List<PeerState> peers, final JoinRules rules) {
+        int voters = 0;
+        for (final PeerState peer : peers) {
+            // Members that may have lost entries must not elect one another, if this member can prevent that.
+            final boolean isSound = rules.own().isOfSameCluster(peer) && peer.condition() == Condition.INTACT;
+            if (isSound && peer.isVoting() && !isLostLeader(peer, rules)) {
+                voters++;
+            }
+        }
+        return voters >= rules.majority();
+    }
+
+    /** Returns whether this member and another have both lost this leader, whose last reply outlives it. */
+    private static boolean isLostLeader(final PeerState peer, final JoinRules rules) {
+        return peer.activity() == Activity.LEADING
+                && peer.term() <= rules.own().term()
+                && !rules.own().hasLeader()
+                && rules.peers().stream().anyMatch(other -> other.activity() == Activity.ELECTING);
     }
 
     private void onLeadershipLost(final long nowNs) {

@@ -5,8 +5,8 @@ import io.stowage.server.cluster.join.JoinRules;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The blocking work of a member. No method blocks: each returns a future, which fails if the member cannot go on. Changes
- * run one after the other, in the order of the calls. Queries do not wait for changes.
+ * The blocking work of a member. No method blocks: each returns a future, which fails if the member cannot go on. There are
+ * three kinds: changes, markers and queries. Each kind runs in the order of the calls, and does not wait for the others.
  */
 public interface MemberActions {
     /** Copies the leader's state into the staging directory. The result is false if it failed or was abandoned. */

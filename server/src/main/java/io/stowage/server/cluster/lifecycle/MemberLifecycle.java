@@ -97,7 +97,7 @@ public final class MemberLifecycle {
             return;
         }
         final JoinRules rules = seen.peers().rules(settings.size(), seen.own(), nowNs);
-        candidacy.review(rules);
+        candidacy.review(rules, nowNs);
         try {
             step(nowNs, seen, rules);
         } catch (final Throwable cause) {
@@ -299,6 +299,10 @@ public final class MemberLifecycle {
         // This cause promises a complete log, so it must not replace the marker of an incomplete one.
         if (isIntact(seen)) {
             work = actions.markIncomplete(DamageRepair.CAUSE);
+        }
+        if (state == MemberState.LEADING) {
+            // A disk that has damaged data may also hang, and the clients must not wait for the marker.
+            work = CompletableFuture.allOf(work, actions.leave());
         }
         stopCause =
                 new ServerException(DamageRepair.CAUSE + "; start it again, and it fetches the state from the leader");

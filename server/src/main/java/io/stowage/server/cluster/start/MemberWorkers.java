@@ -28,8 +28,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does a member's blocking work. Changes and queries have one thread each, so that a hanging disk cannot delay the count of
- * followers for a hand-over. The threads end when they have no work.
+ * Does a member's blocking work. Changes, markers and queries have one thread each, so that a write to a hanging disk
+ * cannot delay a hand-over. The threads end when they have no work.
  */
 final class MemberWorkers implements MemberActions, AutoCloseable {
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -53,11 +53,13 @@ final class MemberWorkers implements MemberActions, AutoCloseable {
     private final Runnable onDone;
     private final LogFiles files;
     private final ExecutorService changeThread = worker("stowage-member-changes");
+    private final ExecutorService markerThread = worker("stowage-member-markers");
     private final ExecutorService queryThread = worker("stowage-member-queries");
 
     /** At first the caller's thread, so that the launch of a member returns once it has started, or throws. */
     private volatile Executor changes = Runnable::run;
 
+    private volatile Executor markers = Runnable::run;
     private volatile @Nullable StateFetch fetch;
     private volatile boolean isClosing;
 
@@ -87,9 +89,10 @@ final class MemberWorkers implements MemberActions, AutoCloseable {
         return worker;
     }
 
-    /** Runs all further changes in the background. */
+    /** Runs all further changes and markers in the background. */
     void detach() {
         changes = changeThread;
+        markers = markerThread;
     }
 
     @Override
@@ -122,17 +125,17 @@ final class MemberWorkers implements MemberActions, AutoCloseable {
 
     @Override
     public CompletableFuture<?> markIntact() {
-        return change(gate::markIntact);
+        return mark(gate::markIntact);
     }
 
     @Override
     public CompletableFuture<?> markIncomplete(final String cause) {
-        return change(() -> files.markIncomplete(cause));
+        return mark(() -> files.markIncomplete(cause));
     }
 
     @Override
     public CompletableFuture<?> markUnusable(final String cause) {
-        return change(() -> files.markUnusable(cause));
+        return mark(() -> files.markUnusable(cause));
     }
 
     @Override
@@ -181,7 +184,15 @@ final class MemberWorkers implements MemberActions, AutoCloseable {
     }
 
     private CompletableFuture<?> change(final Change change) {
-        return submit(changes, () -> {
+        return run(changes, change);
+    }
+
+    private CompletableFuture<?> mark(final Change marker) {
+        return run(markers, marker);
+    }
+
+    private CompletableFuture<?> run(final Executor worker, final Change change) {
+        return submit(worker, () -> {
             change.run();
             return true;
         });
@@ -223,7 +234,7 @@ final class MemberWorkers implements MemberActions, AutoCloseable {
         isClosing = true;
         abandonFetch();
         try {
-            for (final ExecutorService worker : List.of(changeThread, queryThread)) {
+            for (final ExecutorService worker : List.of(markerThread, changeThread, queryThread)) {
                 worker.shutdown();
                 worker.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             }

@@ -48,6 +48,39 @@ class CandidacyTest {
         assertThat(candidacy.abstains(false, true, now)).isFalse();
     }
 
+    @Test
+    void shouldTakePartAtOnceWhenItsSuccessorHasFailed() {
+        loseLeadership(Condition.INTACT);
+
+        // The failed leader's last reply has not expired yet.
+        review(member(1, Condition.INTACT, Activity.LEADING, 1), electing(2, Condition.INTACT));
+
+        assertThat(candidacy.abstains(false, true, now)).isFalse();
+    }
+
+    @Test
+    void shouldWaitForANewLeaderThatIsNotConfirmedYet() {
+        loseLeadership(Condition.INTACT);
+
+        review(member(1, Condition.INTACT, Activity.LEADING, 2), electing(2, Condition.INTACT));
+
+        assertThat(candidacy.abstains(false, true, now)).isTrue();
+    }
+
+    @Test
+    void shouldCountAVoterAsGoneOnlyIfItStaysSilent() {
+        loseLeadership(Condition.INTACT);
+        final List<PeerState> known = List.of(electing(1, Condition.INTACT), electing(2, Condition.INTACT));
+        final JoinRules oneReply =
+                new JoinRules(3, electing(0, Condition.INTACT), known.subList(0, 1), known, Map.of());
+
+        candidacy.review(oneReply, now);
+        assertThat(candidacy.abstains(false, true, now)).isTrue();
+
+        candidacy.review(oneReply, now + 4);
+        assertThat(candidacy.abstains(false, false, now + 4)).isFalse();
+    }
+
     private long backoff() {
         final long lostAt = now;
         loseLeadership(Condition.INTACT);
@@ -58,13 +91,21 @@ class CandidacyTest {
     }
 
     private boolean loseLeadership(final Condition ofLastMember) {
-        final List<PeerState> peers = List.of(electing(1, Condition.INTACT), electing(2, ofLastMember));
-        candidacy.review(new JoinRules(3, electing(0, Condition.INTACT), peers, peers, Map.of()));
+        review(electing(1, Condition.INTACT), electing(2, ofLastMember));
         candidacy.abstains(true, false, now);
         return candidacy.abstains(false, true, now);
     }
 
+    private void review(final PeerState... replies) {
+        final List<PeerState> peers = List.of(replies);
+        candidacy.review(new JoinRules(3, electing(0, Condition.INTACT), peers, peers, Map.of()), now);
+    }
+
     private static PeerState electing(final int member, final Condition log) {
-        return new PeerState(member, new ClusterIdentity(new UUID(1, 2), 0, 0), log, Activity.ELECTING, 1, 0, 1, 0, 0);
+        return member(member, log, Activity.ELECTING, 1);
+    }
+
+    private static PeerState member(final int member, final Condition log, final Activity activity, final long term) {
+        return new PeerState(member, new ClusterIdentity(new UUID(1, 2), 0, 0), log, activity, term, 0, term, 0, 0);
     }
 }

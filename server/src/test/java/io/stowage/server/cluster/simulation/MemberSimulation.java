@@ -34,6 +34,12 @@ public final class MemberSimulation {
         } else {
             simulation.needTheDeposedLeader();
         }
+        // Random faults produce these two coincidences only once in hundreds of histories.
+        if (seed % 5 == 1) {
+            simulation.wipeAFollowerAsTheLeaderFails();
+        } else if (seed % 5 == 2) {
+            simulation.requestAHandOverDuringARepair();
+        }
         simulation.injectFaults();
         simulation.awaitSteadyLeader(STEADY_MS);
         simulation.requireRequestedSnapshots();
@@ -67,6 +73,36 @@ public final class MemberSimulation {
         }
         serveFor(8_000);
         others.getFirst().unreachable = -1;
+    }
+
+    private void wipeAFollowerAsTheLeaderFails() {
+        awaitSteadyLeader(1_000);
+        final Machine wiped = aFollower();
+        wiped.crash(0);
+        wiped.log = new StoredLog();
+        // The others are no majority without the wiped member.
+        lastLeader().crash(10_000);
+        if (world.machines.size() == 5) {
+            world.machines.get((wiped.id + 1) % 5).crash(10_000);
+        }
+        awaitSteadyLeader(1_000);
+    }
+
+    private void requestAHandOverDuringARepair() {
+        awaitSteadyLeader(STEADY_MS);
+        final StoredLog log = aFollower().log;
+        log.damagedAt = log.commonLength(world.committed) - 10L;
+        // The follower restarts about five seconds after it has found the damage.
+        final long requestAtMs = world.nowMs + world.random.nextInt(4_000, 6_000);
+        while (world.nowMs < requestAtMs) {
+            tick();
+        }
+        Objects.requireNonNull(lastLeader().process).transfer.request();
+        awaitSteadyLeader(1_000);
+    }
+
+    private Machine aFollower() {
+        return world.machines.get((lastLeader().id + 1) % world.machines.size());
     }
 
     private void serveFor(final int durationMs) {

@@ -75,7 +75,7 @@ class MemberSimulationTest {
                 .loadClass(MemberSimulation.class.getName())
                 .getMethod("run", long.class);
         final List<String> violations = new ArrayList<>();
-        for (long seed = 1; seed <= 1_000 && violations.stream().noneMatch(each -> each.startsWith(rule)); seed++) {
+        for (long seed = 1; seed <= 100 && violations.stream().noneMatch(each -> each.startsWith(rule)); seed++) {
             try {
                 run.invoke(null, seed);
             } catch (final InvocationTargetException thrown) {

@@ -17,6 +17,7 @@ final class SimulatedWorkers implements MemberActions {
     private final Machine machine;
     private final MemberProcess process;
     private final Deque<Job> changes = new ArrayDeque<>();
+    private final Deque<Job> markers = new ArrayDeque<>();
     private final Deque<Job> queries = new ArrayDeque<>();
     private StoredLog staged = new StoredLog();
 
@@ -28,6 +29,7 @@ final class SimulatedWorkers implements MemberActions {
 
     void tick() {
         run(changes);
+        run(markers);
         run(queries);
     }
 
@@ -86,19 +88,19 @@ final class SimulatedWorkers implements MemberActions {
 
     @Override
     public CompletableFuture<?> markIntact() {
-        return change(50, () -> machine.log.mark(Condition.INTACT, ""));
+        return mark(Condition.INTACT, "");
     }
 
     @Override
     public CompletableFuture<?> markIncomplete(final String cause) {
         world.onVoluntaryLeave(machine, "repair");
-        return change(50, () -> machine.log.mark(Condition.INCOMPLETE, cause));
+        return mark(Condition.INCOMPLETE, cause);
     }
 
     @Override
     public CompletableFuture<?> markUnusable(final String cause) {
         world.events.add("log abandoned");
-        return change(50, () -> machine.log.mark(Condition.UNUSABLE, cause));
+        return mark(Condition.UNUSABLE, cause);
     }
 
     @Override
@@ -125,6 +127,13 @@ final class SimulatedWorkers implements MemberActions {
     @Override
     public CompletableFuture<Long> readLogEnd() {
         return submit(queries, 100, () -> (long) machine.log.end());
+    }
+
+    private CompletableFuture<Boolean> mark(final Condition condition, final String cause) {
+        return submit(markers, machine.isDiskSlow() ? 500 : 50, () -> {
+            machine.log.mark(condition, cause);
+            return true;
+        });
     }
 
     private CompletableFuture<Boolean> change(final int longestMs, final Runnable change) {
