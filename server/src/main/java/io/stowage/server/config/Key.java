@@ -288,7 +288,7 @@ public enum Key {
     CLUSTER_STARTUP_CANVASS_TIMEOUT(
             "cluster.startup-canvass-timeout",
             millis(60_000),
-            "How long starting members wait for all others before a majority continues without them."),
+            "How long starting members wait for all others before a majority continues without them. If it is not set, a majority with intact logs waits only five election timeouts."),
     CLUSTER_BOOTSTRAP_NEEDS_ALL(
             "cluster.bootstrap-needs-all",
             bool(false),

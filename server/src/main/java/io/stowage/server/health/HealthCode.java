@@ -13,8 +13,8 @@ public enum HealthCode {
             "check that the server is running, that this machine can reach it, and that members can reach each other; a busy server needs a longer --timeout",
             Level.ERROR),
     MEMBER_SILENT(
-            "A cluster member does not respond. Error: no majority responds, and the cluster is unavailable.",
-            "start the members that are down, and check that this machine can reach all members; 'stowage cluster status' lists them. If a majority is permanently lost, 'stowage cluster restore'",
+            "A cluster member does not respond, or has not joined the leader. Error: no majority responds, and the cluster is unavailable.",
+            "start the members that are down, and check that this machine can reach all members; 'stowage cluster status' lists them. If one is running, see its log, and check the firewalls between the members. If a majority is permanently lost, 'stowage cluster restore'",
             Level.WARN,
             Level.ERROR),
     SERVER_DISK_FULL(

@@ -23,6 +23,7 @@ import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.LossMarker;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.session.InitialRules;
+import io.stowage.server.config.Key;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.lifecycle.ResourceStack;
@@ -50,6 +51,9 @@ public final class JoinGate implements AutoCloseable {
 
     /** The ID of an unused Aeron stream, subscribed to only in order to bind the consensus port. */
     private static final int PLACEHOLDER_STREAM = 5_791;
+
+    /** How many election timeouts a majority with intact logs waits by default for members that start with it. */
+    private static final int INTACT_MAJORITY_TIMEOUTS = 5;
 
     /** Matches Aeron's message that it has truncated the log, which is the only way in which it reports that. */
     private static final Pattern TRUNCATION =
@@ -207,6 +211,9 @@ public final class JoinGate implements AutoCloseable {
         final long shortestNs = ctx.elections().electionTimeoutNs();
         final long remainingNs =
                 Math.max(2 * shortestNs, ctx.elections().startupCanvassTimeoutNs() - (System.nanoTime() - startNs));
+        final long withMajorityNs = ctx.config().isSet(Key.CLUSTER_STARTUP_CANVASS_TIMEOUT)
+                ? remainingNs
+                : Math.min(remainingNs, INTACT_MAJORITY_TIMEOUTS * shortestNs);
         final BallotBackoff ballots =
                 new BallotBackoff(ctx.elections().candidateTimeoutNs(), this::longestBallotNs, flushNs);
         return time -> {
@@ -217,7 +224,8 @@ public final class JoinGate implements AutoCloseable {
             terms.observe(module);
             module.electionTimeoutNs(
                     ballots.timeoutNs(ElectionState.get(module.electionStateCounter()), terms.hasMajority(), time));
-            module.startupCanvassTimeoutNs(current.hasAllVoters() ? shortestNs : remainingNs);
+            final long forAbsentNs = current.hasIntactMajority() ? withMajorityNs : remainingNs;
+            module.startupCanvassTimeoutNs(current.hasAllVoters() ? shortestNs : forAbsentNs);
         };
     }
 

@@ -205,6 +205,16 @@ public record JoinRules(
                                 isVoter.test(peer) || (own.hasHistory() && peer.condition() != Condition.INTACT));
     }
 
+    /**
+     * Returns whether a majority votes with intact logs of a cluster that has run before, and nobody else votes. One of
+     * them has each acknowledged entry, so the absent members are not needed.
+     */
+    boolean hasIntactMajority() {
+        final List<PeerState> voters = cluster().filter(PeerState::isVoting).toList();
+        return voters.size() >= majority()
+                && voters.stream().allMatch(voter -> voter.condition() == Condition.INTACT && voter.hasHistory());
+    }
+
     /** Returns whether a leader's newest snapshot is more than {@code bytes} beyond the end of this member's log. */
     public boolean trailsSnapshotBy(final long bytes) {
         return cluster().anyMatch(peer -> peer.activity() == Activity.LEADING && peer.logEnd() - own.logEnd() > bytes);

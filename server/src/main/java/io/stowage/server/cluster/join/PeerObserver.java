@@ -46,6 +46,7 @@ final class PeerObserver implements AutoCloseable {
     private final PeriodicTask task = new PeriodicTask("stowage-peers", INTERVAL_MS, this::check, this::onError);
     private final Set<Integer> reportedForeign = new HashSet<>();
     private volatile boolean hasAllVoters;
+    private volatile boolean hasIntactMajority;
     private volatile long hadLeaderAtNs = System.nanoTime();
     private volatile PeerView view = PeerView.NONE;
     private long rounds;
@@ -98,6 +99,11 @@ final class PeerObserver implements AutoCloseable {
         return hasAllVoters;
     }
 
+    /** Returns {@link JoinRules#hasIntactMajority} as of the last check, during an election. Thread-safe. */
+    boolean hasIntactMajority() {
+        return hasIntactMajority;
+    }
+
     /**
      * Returns the level and limits for a new cluster that suit every member seen so far, or empty if they are no majority, or if
      * one holds the feature level or runs a release before 0.6. Thread-safe.
@@ -134,6 +140,7 @@ final class PeerObserver implements AutoCloseable {
             encryption.check();
             final JoinRules rules = rules();
             hasAllVoters = rules.hasAllVoters();
+            hasIntactMajority = !rules.own().hasLeader() && rules.hasIntactMajority();
             filter.terms()
                     .review(
                             rules.confirmedLeader().map(leader -> leader.term()),

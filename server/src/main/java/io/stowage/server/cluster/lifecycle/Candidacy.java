@@ -63,6 +63,10 @@ public final class Candidacy {
         wasLeader = false;
     }
 
+    boolean canOthersElect() {
+        return others != Others.CANNOT_ELECT;
+    }
+
     void review(final JoinRules rules, final long nowNs) {
         // A member that is cut off has no current replies, which says nothing about the others.
         if (!rules.reachesMajority() || canElect(rules.peers(), rules)) {
@@ -114,6 +118,6 @@ public final class Candidacy {
 
     /** The backoff must never cost the majority. The others may also be unable to reach each other, which no reply shows. */
     private boolean isNeeded(final long nowNs) {
-        return others == Others.CANNOT_ELECT || nowNs - leaderSeenAtNs > GRACE_TIMEOUTS * timeoutNs;
+        return !canOthersElect() || nowNs - leaderSeenAtNs > GRACE_TIMEOUTS * timeoutNs;
     }
 }

@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.lifecycle;
 
 import io.aeron.cluster.ElectionState;
+import io.stowage.codecs.wire.MemberStatus;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * for example at a snapshot during catch-up.
  *
  * <p>The member should rejoin if it is stuck following a known leader, or has won a ballot and waits for its followers
- * to copy the log: Aeron never leaves that state if they elect another leader meanwhile. The member keeps its log and
+ * to copy or join the log: Aeron waits forever if they cannot, or elect another leader. The member keeps its log and
  * vote, as in any restart. The timeout doubles each time, so that a step that is merely slow eventually completes. Not
  * thread-safe.
  */
@@ -68,8 +69,9 @@ final class ElectionStallDetector {
     }
 
     /** Logs a stall, and returns whether the member should leave the cluster and rejoin. */
-    boolean isStuck(final int member, final MemberObservation.Consensus seen, final long nowNs) {
-        final Verdict verdict = check(seen.step(), seen.commitPosition() + seen.appliedPosition(), nowNs);
+    boolean isStuck(final int member, final MemberObservation observation, final long nowNs) {
+        final MemberObservation.Consensus seen = observation.consensus();
+        final Verdict verdict = check(seen.step(), progress(observation), nowNs);
         if (verdict == Verdict.STARTING) {
             LOGGER.info("member {} is still starting, at step {} of the election", member, seen.step());
         } else if (verdict != Verdict.WAIT) {
@@ -86,6 +88,22 @@ final class ElectionStallDetector {
                             : "check that a majority of the members is running and can reach it, and see 'stowage errors'");
         }
         return verdict == Verdict.REJOIN;
+    }
+
+    /** Returns whether a member has won the ballot, and waits for a majority to follow it. */
+    static boolean awaitsFollowers(final ElectionState step) {
+        return step == ElectionState.LEADER_LOG_REPLICATION || step == ElectionState.LEADER_READY;
+    }
+
+    /** A winner is not stuck while its followers replay their logs. */
+    private static long progress(final MemberObservation seen) {
+        final long own = seen.consensus().commitPosition() + seen.consensus().appliedPosition();
+        return seen.consensus().step() == ElectionState.LEADER_READY
+                ? own
+                        + seen.statuses().stream()
+                                .mapToLong(MemberStatus::logPosition)
+                                .sum()
+                : own;
     }
 
     /**
@@ -107,8 +125,10 @@ final class ElectionStallDetector {
             return Verdict.WAIT;
         }
         stalledNs += passedNs;
-        stalledFollowingNs += (FOLLOWING.contains(step) || step == ElectionState.LEADER_LOG_REPLICATION) ? passedNs : 0;
-        if (stalledFollowingNs >= rejoinTimeoutNs) {
+        stalledFollowingNs += (FOLLOWING.contains(step) || awaitsFollowers(step)) ? passedNs : 0;
+        // A winner gives up before its followers rejoin, because their replay would look like progress.
+        final long limitNs = step == ElectionState.LEADER_READY ? rejoinTimeoutNs / 2 : rejoinTimeoutNs;
+        if (stalledFollowingNs >= limitNs) {
             rejoinTimeoutNs *= 2;
             stalledFollowingNs = 0;
             return Verdict.REJOIN;

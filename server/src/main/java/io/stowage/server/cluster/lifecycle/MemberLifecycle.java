@@ -234,7 +234,7 @@ public final class MemberLifecycle {
     /** The step of all states in which the consensus module runs. */
     private void voting(final long nowNs, final MemberObservation seen, final JoinRules rules) {
         followConsensus(nowNs, seen);
-        final boolean isStuck = stalls.isStuck(settings.id(), seen.consensus(), nowNs);
+        final boolean isStuck = stalls.isStuck(settings.id(), seen, nowNs);
         final Optional<String> reasonToHandOver = handOver.poll(seen, rules, nowNs);
         if (reasonToHandOver.isPresent()) {
             work = actions.leave();
@@ -247,10 +247,20 @@ public final class MemberLifecycle {
                 work = actions.markIntact();
             }
         } else if (isStuck) {
-            load(actions.leave().thenCompose(_ -> actions.rejoin()), nowNs, "its election is stuck");
+            leaveStuckElection(nowNs, seen);
         } else {
             exits.requireMembership(seen, rules, nowNs);
             exits.findLogGap(seen, rules, nowNs).ifPresent(gap -> abandonLog(gap, nowNs));
+        }
+    }
+
+    private void leaveStuckElection(final long nowNs, final MemberObservation seen) {
+        if (ElectionStallDetector.awaitsFollowers(seen.consensus().step()) && candidacy.canOthersElect()) {
+            // The cause may be its own firewall, and it would win again if it rejoined at once.
+            work = actions.leave();
+            enter(MemberState.HANDING_OVER, nowNs, "it has won the election, but no majority can follow it");
+        } else {
+            load(actions.leave().thenCompose(_ -> actions.rejoin()), nowNs, "its election is stuck");
         }
     }
 

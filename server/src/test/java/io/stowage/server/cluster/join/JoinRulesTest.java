@@ -190,6 +190,20 @@ class JoinRulesTest {
                 .isFalse();
     }
 
+    @Test
+    void shouldNotWaitLongForAbsentMembersIfAMajorityHasIntactLogs() {
+        final PeerState own = intact(0, ELECTING, 3);
+
+        assertThat(rules(3, own, intact(1, ELECTING, 2)).hasIntactMajority()).isTrue();
+        assertThat(rules(5, own, intact(1, ELECTING, 2)).hasIntactMajority()).isFalse();
+        assertThat(rules(3, own, incomplete(1, ELECTING, 1)).hasIntactMajority())
+                .isFalse();
+        assertThat(rules(3, own, of(OTHER, 1)).hasIntactMajority()).isFalse();
+        assertThat(rules(3, own, intact(1, ELECTING, -1)).hasIntactMajority())
+                .as("a voter without a log")
+                .isFalse();
+    }
+
     private static JoinRules.Decision decideWithOlderReleasePeers(final Map<Integer, Boolean> hasLog) {
         return new JoinRules(3, empty(0), List.of(), List.of(), hasLog).decide(false);
     }

@@ -32,7 +32,6 @@ class ElectionStallDetectorTest {
                 "CANDIDATE_BALLOT",
                 "FOLLOWER_BALLOT",
                 "LEADER_REPLAY",
-                "LEADER_READY",
                 "FOLLOWER_LOG_REPLICATION"
             })
     void shouldOnlyReportWhileWaitingForOthersOrLeading(final ElectionState step) {
