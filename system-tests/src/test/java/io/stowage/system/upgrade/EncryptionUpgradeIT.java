@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.system.cluster.ClusterLoad;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Turns on encryption in a TLS cluster that version 0.4 created, by rolling restarts under load. */
+/** Upgrades TLS clusters by rolling restarts under load. The members of version 0.4 did not encrypt their traffic yet. */
 @Tag("long")
 @Timeout(1_200)
 class EncryptionUpgradeIT {
@@ -64,6 +65,30 @@ class EncryptionUpgradeIT {
                                 fleet.channel()))
                         .as("a released Aeron client")
                         .contains("default");
+                load.reconcile();
+                fleet.awaitConverged();
+            }
+            fleet.stop();
+            fleet.compareHistories();
+        }
+    }
+
+    @Test
+    void shouldUpgradeAnEncryptedClusterOfTheLastRelease() {
+        final Program released = ReleasedProgram.V0_6.build();
+        try (MemberFleet fleet =
+                MemberFleet.secure(released, released, scratch.resolve("files"), "cluster.election-timeout=5s")) {
+            try (FaultClients clients = new FaultClients();
+                    ClusterLoad load = new ClusterLoad(fleet, clients, new Random(1))) {
+                fleet.awaitCaughtUp();
+                // The leader is second, so that members of both versions elect its successor.
+                final int leader = fleet.awaitLeader();
+                for (final int offset : new int[] {1, 0, 2}) {
+                    restart(fleet, load, (leader + offset) % fleet.size(), "required");
+                }
+
+                assertThat(fleet.awaitFeatureLevel(true)).isEqualTo(FeatureLevel.NEWEST);
+                load.runRequests(100);
                 load.reconcile();
                 fleet.awaitConverged();
             }
