@@ -15,7 +15,7 @@
 
   <properties>
     <maven.compiler.release>${sdk.java.release}</maven.compiler.release>
-    <tests.forks>3</tests.forks>
+    <tests.forks>2</tests.forks>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 

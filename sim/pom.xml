@@ -13,10 +13,6 @@
   <name>Stowage sim</name>
   <description>Deterministic simulation.</description>
 
-  <properties>
-    <tests.forks>2</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.stowage</groupId>

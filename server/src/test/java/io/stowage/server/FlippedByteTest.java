@@ -46,7 +46,7 @@ class FlippedByteTest {
     private static final int FULL_STARTUP_STEP = IS_LONG ? 1 : 61;
 
     /** The distance between damaged bytes in the written part of a file. */
-    private static final int STEP = IS_LONG || Boolean.getBoolean("tests.long") ? 1 : 13;
+    private static final int STEP = IS_LONG || Boolean.getBoolean("tests.long") ? 1 : 37;
 
     private static final Path MEMORY = Path.of("/dev/shm");
 

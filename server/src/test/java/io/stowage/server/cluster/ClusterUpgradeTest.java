@@ -83,9 +83,11 @@ class ClusterUpgradeTest {
                 cluster.start(2, withNodes(cluster, 2, 3));
                 client.awaitUntil(() -> cluster.member(2).position() > 0, "the late member does not join");
                 assertThat(register(client, 2)).isEqualTo(ResultCode.BUSY);
+            }
 
-                cluster.stop(0);
-                cluster.start(0, withNodes(cluster, 0, 3));
+            cluster.stop(0);
+            cluster.start(0, withNodes(cluster, 0, 3));
+            try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 client.awaitUntil(() -> register(client, 2) == ResultCode.OK, "the limit does not rise");
                 assertThat(register(client, 3)).isEqualTo(ResultCode.BUSY);
             }

@@ -205,6 +205,7 @@ class DivergedMemberTest {
     }
 
     @Test
+    @Tag("long")
     void shouldAgreeOnMultiSliceHashAcrossMemberRestart() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
             for (int id = 0; id < MEMBERS; id++) {

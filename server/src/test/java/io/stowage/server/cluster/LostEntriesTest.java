@@ -60,6 +60,7 @@ class LostEntriesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldCatchUpWithoutAFindingIfOneMemberLosesEntries() throws IOException {
         try (TestCluster cluster = start(3)) {
             final long old = commit(cluster, "old");

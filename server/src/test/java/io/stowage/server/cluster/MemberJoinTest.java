@@ -55,6 +55,7 @@ class MemberJoinTest {
     private Path directory;
 
     @Test
+    @Tag("long")
     void shouldNotLetAWipedMemberElectOneThatIsBehind() throws IOException {
         try (TestCluster cluster = start()) {
             cluster.stop(2);

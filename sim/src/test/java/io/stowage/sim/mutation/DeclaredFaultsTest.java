@@ -113,13 +113,7 @@ class DeclaredFaultsTest {
     static Stream<String> safetyFaults() {
         return Boolean.getBoolean("tests.long")
                 ? names().filter(name -> MutationCheck.fault(name).invariant().needsKeeper())
-                : Stream.of(
-                        "survival-outlives-chunk",
-                        "one-shard-suffices",
-                        "refused-hold-stays",
-                        "unverified-disk-trusted",
-                        "locality-ignores-load",
-                        "elevate-ignores-load");
+                : Stream.of("survival-outlives-chunk", "one-shard-suffices", "refused-hold-stays");
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests that prefetched placements let the example block store serve first writes while its single server is down. */
-@Tag("slow")
+@Tag("long")
 class BlockStorePrefetchIT {
     /**
      * The number of extents written in each step. Two steps together fit in the smallest stock of prefetched

@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
  * Tests locality and tiers in the example block store, on three members with secrets and TLS. The steps share one
  * cluster, because it is slow to start.
  */
-@Tag("slow")
+@Tag("long")
 class BlockStoreTiersIT {
     private static final int EXTENT_MIB = 4;
     private static final int FAST_MIB_PER_DISK = 20;

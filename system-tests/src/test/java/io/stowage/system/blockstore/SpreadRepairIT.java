@@ -72,7 +72,7 @@ class SpreadRepairIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldSpreadOverRacksThatAreCorrected() throws Exception {
         addNodes("rack-1");
         writeData();

@@ -101,6 +101,7 @@ class AdoptIT {
 
     @Test
     @Timeout(300)
+    @Tag("long")
     void shouldRestoreABackupWithoutASnapshotAndReuseNoId() {
         final Path members = scratch.resolve("members");
         final Path member = members.resolve("member-0");

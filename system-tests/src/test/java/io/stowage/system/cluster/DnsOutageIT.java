@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests failover and restart during a DNS outage, which is simulated by removing the members' names from their hosts
  * file.
  */
-@Tag("slow")
+@Tag("long")
 class DnsOutageIT {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma");
     private static final int REQUESTS = 20;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that three members created by {@code init --tls} can be operated, backed up and restored with only the
  * generated operator directory as credentials.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(900)
 class SecureClusterIT {
     @TempDir

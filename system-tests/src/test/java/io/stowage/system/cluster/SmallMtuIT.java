@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a member in its own network namespace, with the longest headers: IPv6 and encryption. */
-@Tag("slow")
+@Tag("long")
 class SmallMtuIT {
     private static final String SCRIPT = """
             ip link set lo up mtu 1280

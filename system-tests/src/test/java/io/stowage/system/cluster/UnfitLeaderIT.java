@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * hangs for too long must exit and name the cause.
  */
 @Timeout(600)
-@Tag("slow")
+@Tag("long")
 class UnfitLeaderIT {
     private static final long BEYOND_LIVENESS_MICROS = TimeUnit.SECONDS.toMicros(13);
 
@@ -50,7 +50,6 @@ class UnfitLeaderIT {
     }
 
     @Test
-    @Tag("long")
     void shouldNameTheDiskIfItRespondsTooLate() throws Exception {
         try (MemberFleet fleet = startFleet("10s")) {
             fleet.awaitCaughtUp();
@@ -66,7 +65,6 @@ class UnfitLeaderIT {
     }
 
     @Test
-    @Tag("long")
     void shouldExitIfItsDiskNeverRespondsAgain() throws Exception {
         try (MemberFleet fleet = startFleet("10s")) {
             fleet.awaitCaughtUp();

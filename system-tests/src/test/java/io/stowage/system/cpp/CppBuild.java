@@ -52,9 +52,10 @@ record CppBuild(Path directory) {
         assumeTrue(
                 !output.contains("No OpenSSL") || WITHOUT_OPENSSL.containsAll(List.of(targets)),
                 "there are no headers of OpenSSL: TLS and the extent manager in C++ were not tested");
-        assertThat(runLocked(
-                        Stream.concat(Stream.of("cmake", "--build", SHARED.toString(), "--target"), Stream.of(targets))
-                                .toArray(String[]::new)))
+        assertThat(runLocked(Stream.concat(
+                                Stream.of("cmake", "--build", SHARED.toString(), "--parallel", "2", "--target"),
+                                Stream.of(targets))
+                        .toArray(String[]::new)))
                 .doesNotContain("warning:");
         return this;
     }

@@ -188,6 +188,7 @@ class CppExtentManagerIT {
     }
 
     @Test
+    @Tag("long")
     void shouldRebuildSpreadDrainAndFailOverInASecureCluster() throws Exception {
         // given: a named pipe, because the service exits at the end of its input
         final Path commands = scratch.resolve("commands");

@@ -62,7 +62,7 @@ class DiskFaultsIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shouldNameAndAvoidEachBadDisk() throws IOException {
         try (TestServer server = TestServer.launch(root.resolve("server"));
                 DiskLab lab = new DiskLab(

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a service manager's commands and events against three members with secrets, over Aeron, TLS and HTTPS, and
  * across a failover.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(600)
 class ServiceManagerIT {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);

@@ -77,11 +77,17 @@ class ReleasedDirectoriesIT {
 
     private static List<Arguments> withModes(final String... names) {
         return Stream.of(names)
-                .flatMap(name -> Recording.ofAllVersions(name).stream())
+                .flatMap(name -> versionsToStart(name).stream())
                 .flatMap(recording -> Stream.of(UpgradeLevelMode.values())
                         .filter(mode -> IS_LONG || mode == UpgradeLevelMode.AUTO)
                         .map(mode -> Arguments.of(recording, mode)))
                 .toList();
+    }
+
+    /** Clusters are slow to start, so only the long run has those between the first and the last release. */
+    private static List<Recording> versionsToStart(final String name) {
+        final List<Recording> all = Recording.ofAllVersions(name);
+        return IS_LONG || name.equals("killed") ? all : List.of(all.getFirst(), all.getLast());
     }
 
     @ParameterizedTest(name = "{0}, upgrade.level {1}")
