@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
  * not affected. Runs in each duty cycle of the consensus module.
  */
 public final class CatchUpBackoff implements LongConsumer {
-    private static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(10);
+    public static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ConsensusModule.Context module;
     private final long firstNs;

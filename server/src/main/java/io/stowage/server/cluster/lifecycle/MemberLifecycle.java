@@ -62,6 +62,8 @@ public final class MemberLifecycle {
     /** The leader whose state is being fetched; null once that fetch is abandoned. */
     private JoinRules.@Nullable Fetch source;
 
+    /** How long the current hand-over waits for another leader. */
+    private long successorTimeoutNs;
     /** Why the member is out of space, or stopping. */
     private @Nullable ServerException stopCause;
 
@@ -237,8 +239,7 @@ public final class MemberLifecycle {
         final boolean isStuck = stalls.isStuck(settings.id(), seen, nowNs);
         final Optional<String> reasonToHandOver = handOver.poll(seen, rules, nowNs);
         if (reasonToHandOver.isPresent()) {
-            work = actions.leave();
-            enter(MemberState.HANDING_OVER, nowNs, reasonToHandOver.get());
+            beginHandOver(handOver.successorTimeoutNs(), nowNs, reasonToHandOver.get());
         } else if (repair.isRestartDue(rules, nowNs)) {
             stopForRepair(nowNs, seen);
         } else if (state.hasLeader()) {
@@ -257,8 +258,9 @@ public final class MemberLifecycle {
     private void leaveStuckElection(final long nowNs, final MemberObservation seen) {
         if (ElectionStallDetector.awaitsFollowers(seen.consensus().step()) && candidacy.canOthersElect()) {
             // The cause may be its own firewall, and it would win again if it rejoined at once.
-            work = actions.leave();
-            enter(MemberState.HANDING_OVER, nowNs, "it has won the election, but no majority can follow it");
+            // After failed attempts to join, the others are slow to give up the current one, and slow to nominate.
+            final long timeoutNs = 2 * settings.longestJoinTimeoutNs() + handOver.successorTimeoutNs();
+            beginHandOver(timeoutNs, nowNs, "it has won the election, but no majority can follow it");
         } else {
             load(actions.leave().thenCompose(_ -> actions.rejoin()), nowNs, "its election is stuck");
         }
@@ -281,6 +283,12 @@ public final class MemberLifecycle {
         }
     }
 
+    private void beginHandOver(final long timeoutNs, final long nowNs, final String reason) {
+        successorTimeoutNs = timeoutNs;
+        work = actions.leave();
+        enter(MemberState.HANDING_OVER, nowNs, reason);
+    }
+
     private void handingOver(final long nowNs, final MemberObservation seen, final JoinRules rules) {
         if (!isWorkDone()) {
             // The others begin their election only when the module has closed.
@@ -289,7 +297,7 @@ public final class MemberLifecycle {
         }
         final long waitedNs = nowNs - stateSinceNs;
         final boolean hasSuccessor = handOver.hasSuccessor(rules);
-        if (!hasSuccessor && waitedNs < handOver.successorTimeoutNs()) {
+        if (!hasSuccessor && waitedNs < successorTimeoutNs) {
             // It would be elected again, because no log is longer than the last leader's.
             return;
         }

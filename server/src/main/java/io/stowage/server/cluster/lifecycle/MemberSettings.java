@@ -16,6 +16,7 @@ public record MemberSettings(
         long queryTimeoutNs,
         long startupTimeoutNs,
         long longestCandidateTimeoutNs,
+        long longestJoinTimeoutNs,
         boolean bootstrapNeedsAll,
         long fetchBytes,
         String directory,

@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.start;
 
+import io.stowage.server.aeron.CatchUpBackoff;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.ElectionContext;
@@ -43,6 +44,7 @@ final class LifecycleRunner implements AutoCloseable {
                 elections.queryTimeoutNs(),
                 elections.startupCanvassTimeoutNs(),
                 elections.longestCandidateTimeoutNs(),
+                CatchUpBackoff.LONGEST_NS,
                 ctx.config().isTrue(Key.CLUSTER_BOOTSTRAP_NEEDS_ALL),
                 Math.max(FETCH_BYTES, keepBytes),
                 ctx.directory().toString(),

@@ -28,7 +28,7 @@ class HandOverTest {
             new Class<?>[] {MemberActions.class},
             (_, _, _) -> CompletableFuture.completedFuture(2));
     private final HandOver handOver =
-            new HandOver(new MemberSettings(0, 3, 1, 1, 1, 1, false, 1, "", ""), twoFollowers, transfer);
+            new HandOver(new MemberSettings(0, 3, 1, 1, 1, 1, 10, false, 1, "", ""), twoFollowers, transfer);
 
     @Test
     void shouldRefuseATransferWhileAFollowerIsAboutToRestart() {

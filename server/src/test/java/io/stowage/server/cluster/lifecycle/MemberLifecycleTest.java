@@ -38,7 +38,7 @@ class MemberLifecycleTest {
             });
 
     private final MemberLifecycle lifecycle = new MemberLifecycle(
-            new MemberSettings(0, 3, 1, 1, 1, 1, false, 1, "", ""),
+            new MemberSettings(0, 3, 1, 1, 1, 1, 10, false, 1, "", ""),
             hangingMarkers,
             new LeadershipTransfer(() -> {}),
             new Candidacy(1),
@@ -64,6 +64,7 @@ class MemberLifecycleTest {
     @EnumSource(names = {"LEADER_LOG_REPLICATION", "LEADER_READY"})
     void shouldLetTheOthersElectIfTheyCannotFollowIt(final ElectionState step) {
         assertThat(awaitFollowers(step, 2, 0)).contains(MemberState.HANDING_OVER);
+        assertThat(calls).as("it stays out longer than after other hand-overs").containsExactly("start", "leave");
     }
 
     @Test

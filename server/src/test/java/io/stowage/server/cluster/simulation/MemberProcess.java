@@ -62,6 +62,7 @@ final class MemberProcess {
                 World.nanos(World.QUERY_TIMEOUT_MS),
                 World.nanos(World.STARTUP_TIMEOUT_MS),
                 World.nanos(1_000),
+                World.nanos(10_000),
                 false,
                 FETCH_ENTRIES,
                 "data",
