@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.start;
 
-import io.stowage.server.aeron.CatchUpBackoff;
 import io.stowage.server.ServerException;
+import io.stowage.server.aeron.CatchUpBackoff;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.ElectionContext;
 import io.stowage.server.cluster.lifecycle.MemberLifecycle;
