@@ -66,9 +66,28 @@ public final class MemberAddresses implements AutoCloseable {
                 cache.seed(host, last);
             }
         }
+        requireOwnAddress();
         requireReachableAddress();
         names.limitWaiting();
         refresh();
+    }
+
+    /**
+     * A member's sockets keep the address with which they were opened. If DNS returned in the middle of its start, some
+     * would have none, and it could never fetch the state. {@link MoveWatch} checks a host from the member list.
+     */
+    private void requireOwnAddress() {
+        final String host = names.host(ctx.memberId());
+        final boolean isListed = !names.list().host(ctx.memberId()).isEmpty();
+        if (!isListed && AddressCache.needsDns(host) && cache.address(host, 0) == null) {
+            throw new ServerException(unresolved(ctx.memberId(), host));
+        }
+    }
+
+    /** Returns the message for a member that cannot start without the address of {@code host}. */
+    public static String unresolved(final int member, final String host) {
+        return "member " + member + " cannot start: the host name " + host
+                + " does not resolve on this machine; add it to DNS or /etc/hosts, or correct cluster.members";
     }
 
     /**

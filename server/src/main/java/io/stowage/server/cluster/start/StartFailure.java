@@ -2,6 +2,7 @@ package io.stowage.server.cluster.start;
 
 import io.aeron.exceptions.AeronException;
 import io.stowage.server.ServerException;
+import io.stowage.server.cluster.members.MemberAddresses;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,10 +17,7 @@ final class StartFailure {
         final String message = messages(failure);
         final Matcher unresolved = UNRESOLVED.matcher(message);
         if (unresolved.find()) {
-            return new ServerException(
-                    "member " + member + " cannot start: the host name " + unresolved.group(1)
-                            + " does not resolve on this machine; add it to DNS or /etc/hosts, or correct cluster.members",
-                    failure);
+            return new ServerException(MemberAddresses.unresolved(member, unresolved.group(1)), failure);
         }
         if (IN_USE.matcher(message).find()) {
             return new ServerException(

@@ -36,7 +36,7 @@ class MemberAddressesTest {
         Files.writeString(
                 Files.createDirectory(directory.resolve("cluster")).resolve("member-addresses"), "alpha.te\0\0");
 
-        assertThat(startWithDnsResult(null)).isNull();
+        assertThatThrownBy(() -> startWithDnsResult(null)).hasMessageContaining("alpha.test does not resolve");
         assertThat(startWithDnsResult(FIRST)).isEqualTo(FIRST);
         assertThat(startWithDnsResult(null)).isEqualTo(FIRST);
     }
@@ -57,6 +57,13 @@ class MemberAddressesTest {
         start("203.0.113.1", "203.0.113.2", "203.0.113.3");
         start("127.0.1.1", "127.0.0.2", "203.0.113.3");
         start("127.0.1.1", "", "");
+    }
+
+    @Test
+    void shouldNeedOnlyItsOwnAddressToStart() {
+        assertThatThrownBy(() -> start("", "127.0.0.2", "127.0.0.3")).hasMessageContaining("m0.test does not resolve");
+
+        start("127.0.0.1", "", "");
     }
 
     /** Resolves the names of three members to these addresses, or to none if one is empty. Nothing is sent to them. */
