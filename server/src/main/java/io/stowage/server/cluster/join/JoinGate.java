@@ -246,6 +246,11 @@ public final class JoinGate implements AutoCloseable {
         return GuardedModule.launch(module, terms, encryption, pacing);
     }
 
+    /** Keeps the others from counting on this member while its consensus module closes. Does not block. */
+    public void onLeaving() {
+        own.markLeaving();
+    }
+
     /**
      * Records that the consensus module has been closed, so that this member reports itself to the others as starting.
      */

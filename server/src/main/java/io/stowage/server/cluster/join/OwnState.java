@@ -21,6 +21,7 @@ final class OwnState {
     private volatile long tag;
     private volatile LogState log;
     private volatile Activity activity = Activity.WAITING;
+    private volatile boolean isLeaving;
     private volatile long term;
     private volatile long votedTerm;
 
@@ -41,7 +42,7 @@ final class OwnState {
 
     PeerState get() {
         // The activity is written last and read first, so the term is never older than it.
-        final Activity current = activity;
+        final Activity current = isLeaving ? Activity.STARTING : activity;
         final LogState found = log;
         final long voted = Math.max(term, votedTerm);
         final long readable = storage.readableFrom.get();
@@ -78,6 +79,12 @@ final class OwnState {
      */
     void markStarting() {
         activity = Activity.STARTING;
+        isLeaving = false;
+    }
+
+    /** Reports the same while the module still runs, and so still sets the activity. */
+    void markLeaving() {
+        isLeaving = true;
     }
 
     /**

@@ -27,7 +27,7 @@ public record PeerState(
     public enum Activity {
         /** The member may not vote yet. */
         WAITING,
-        /** The member may vote, and is loading its snapshot. */
+        /** The member may vote, but is loading its snapshot or leaving. */
         STARTING,
         ELECTING,
         FOLLOWING,

@@ -5,6 +5,7 @@ import io.stowage.server.cluster.leadership.LeadershipTransfer;
 import io.stowage.server.cluster.leadership.LeadershipTransfer.Stage;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ final class HandOver {
     private final MemberActions actions;
     private final LeadershipTransfer transfer;
     private final LeaderFitness fitness;
-    private @Nullable CompletableFuture<Integer> followers;
+    private @Nullable CompletableFuture<Set<Integer>> followers;
     private long countedFromNs;
     private long grantedAtNs;
 
@@ -59,29 +60,38 @@ final class HandOver {
                 transfer.expire();
             }
         } else if (stage == Stage.REQUESTED) {
-            countSuccessors(leaving, nowNs).ifPresent(successors -> grantOrRefuse(successors, nowNs));
+            countSuccessors(leaving, rules, nowNs).ifPresent(successors -> grantOrRefuse(successors, nowNs));
         } else if (!isUnfit) {
             followers = null;
-        } else if (canElect(countSuccessors(leaving, nowNs).orElse(0))) {
+        } else if (canElect(countSuccessors(leaving, rules, nowNs).orElse(0))) {
             return Optional.of(resign(fault, seen, nowNs));
         }
         return Optional.empty();
     }
 
     /** Returns how many followers would remain, or nothing while they are being counted. */
-    private OptionalInt countSuccessors(final int leaving, final long nowNs) {
+    private OptionalInt countSuccessors(final int leaving, final JoinRules rules, final long nowNs) {
         if (followers == null) {
-            followers = actions.countFollowers(settings.majority() + leaving);
+            followers = actions.findFollowers(settings.majority() + leaving);
             countedFromNs = nowNs;
         }
         if (!followers.isDone()) {
             return OptionalInt.empty();
         }
-        final int reachable = followers.getNow(0);
+        final Set<Integer> reachable = followers.getNow(Set.of());
+        // A member that has begun to leave is reachable until its consensus module has closed.
+        final int notVoting = (int) rules.lastKnown().stream()
+                .filter(peer -> reachable.contains(peer.member()) && !peer.isVoting())
+                .count();
+        final long ageNs = nowNs - countedFromNs;
+        if (notVoting > 0 && ageNs < settings.queryTimeoutNs()) {
+            // Or it has just joined, which its next reply will show.
+            return OptionalInt.empty();
+        }
         followers = null;
         // After a stalled worker or a paused process, the followers may have gone since they were counted.
-        final boolean isOutdated = nowNs - countedFromNs > 2 * settings.queryTimeoutNs();
-        return OptionalInt.of(isOutdated ? 0 : Math.max(0, reachable - leaving));
+        final boolean isOutdated = ageNs > 2 * settings.queryTimeoutNs();
+        return OptionalInt.of(isOutdated ? 0 : Math.max(0, reachable.size() - notVoting - leaving));
     }
 
     /** A follower with damaged data restarts soon, and relies on this leader's staying. */

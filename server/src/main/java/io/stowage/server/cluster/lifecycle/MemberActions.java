@@ -2,6 +2,7 @@ package io.stowage.server.cluster.lifecycle;
 
 import io.stowage.server.cluster.join.ClusterIdentity;
 import io.stowage.server.cluster.join.JoinRules;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -33,14 +34,14 @@ public interface MemberActions {
     /** Starts the archive, the engine and the consensus module. From then on the member votes. Called once. */
     CompletableFuture<?> start();
 
-    /** Closes the engine and the consensus module. The other members notice at once. */
+    /** Closes the engine and the consensus module. From the call on, the member tells the others that it does not vote. */
     CompletableFuture<?> leave();
 
     /** Starts them again. */
     CompletableFuture<?> rejoin();
 
-    /** A query: counts the followers that report to this leader from now on, until {@code wanted} have or time is up. */
-    CompletableFuture<Integer> countFollowers(int wanted);
+    /** A query: finds the followers that report to this leader from now on, until {@code wanted} have or time is up. */
+    CompletableFuture<Set<Integer>> findFollowers(int wanted);
 
     /** A query: reads where this member's log ends, or -1 if that is not known. */
     CompletableFuture<Long> readLogEnd();

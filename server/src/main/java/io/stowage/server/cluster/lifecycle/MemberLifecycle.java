@@ -318,10 +318,8 @@ public final class MemberLifecycle {
         if (isIntact(seen)) {
             work = actions.markIncomplete(DamageRepair.CAUSE);
         }
-        if (state == MemberState.LEADING) {
-            // A disk that has damaged data may also hang, and the clients must not wait for the marker.
-            work = CompletableFuture.allOf(work, actions.leave());
-        }
+        // A disk that has damaged data may also hang, and nobody must count on this member while it writes the marker.
+        work = CompletableFuture.allOf(work, actions.leave());
         stopCause =
                 new ServerException(DamageRepair.CAUSE + "; start it again, and it fetches the state from the leader");
         enter(MemberState.STOPPING, nowNs, DamageRepair.CAUSE);

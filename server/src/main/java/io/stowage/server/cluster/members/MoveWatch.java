@@ -134,7 +134,7 @@ public final class MoveWatch implements AutoCloseable {
             return null;
         }
         final int needed = ctx.members().size() / 2 + 1;
-        final int reachable = others.count();
+        final int reachable = others.ids().size();
         return reachable >= needed
                 ? null
                 : "it is due to move to " + host + ", and remains the leader until " + needed

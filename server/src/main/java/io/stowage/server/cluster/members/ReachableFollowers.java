@@ -2,11 +2,13 @@ package io.stowage.server.cluster.members;
 
 import io.aeron.cluster.ClusterMembership;
 import java.io.File;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the followers that the leader can reach, by querying the local consensus module over its control channel. Too
+ * Finds the followers that the leader can reach, by querying the local consensus module over its control channel. Too
  * slow for hot paths.
  */
 public final class ReachableFollowers {
@@ -17,7 +19,7 @@ public final class ReachableFollowers {
     private long sinceNs = UNKNOWN;
 
     /**
-     * Creates the counter for a local member.
+     * Creates the query for a local member.
      *
      * @param timeoutNs how long to wait for the consensus module's reply.
      */
@@ -32,21 +34,22 @@ public final class ReachableFollowers {
     }
 
     /**
-     * Returns how many followers have reported their log position during the observation period, which begins with the
-     * first call after a reset. Returns 0 if this member is not the leader or its consensus module does not reply.
+     * Returns the followers that have reported their log position during the observation period, which begins with the
+     * first call after a reset. Returns none if this member is not the leader or its consensus module does not reply.
      */
-    public int count() {
+    public Set<Integer> ids() {
         final ClusterMembership membership = queryIfLeader();
         if (membership == null) {
-            return 0;
+            return Set.of();
         }
         if (sinceNs == UNKNOWN) {
             sinceNs = membership.currentTimeNs;
         }
-        return (int) membership.activeMembers.stream()
+        return membership.activeMembers.stream()
                 .filter(member -> member.id() != membership.memberId)
                 .filter(member -> member.timeOfLastAppendPositionNs() > sinceNs)
-                .count();
+                .map(member -> member.id())
+                .collect(Collectors.toSet());
     }
 
     private @Nullable ClusterMembership queryIfLeader() {

@@ -14,8 +14,10 @@ import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.members.ElectionCounter;
 import io.stowage.server.cluster.members.ReachableFollowers;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -145,6 +147,7 @@ final class MemberWorkers implements MemberActions, AutoCloseable {
 
     @Override
     public CompletableFuture<?> leave() {
+        gate.onLeaving();
         return change(core::leave);
     }
 
@@ -163,12 +166,14 @@ final class MemberWorkers implements MemberActions, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Integer> countFollowers(final int wanted) {
+    public CompletableFuture<Set<Integer>> findFollowers(final int wanted) {
         return submit(queryThread, () -> {
             final long timeoutNs = ctx.elections().queryTimeoutNs();
             final ReachableFollowers followers =
                     new ReachableFollowers(files.cluster().toFile(), timeoutNs);
-            return await(() -> followers.count() >= wanted, timeoutNs) ? wanted : followers.count();
+            final Set<Integer> found = new HashSet<>();
+            await(() -> found.addAll(followers.ids()) && found.size() >= wanted, timeoutNs);
+            return found;
         });
     }
 

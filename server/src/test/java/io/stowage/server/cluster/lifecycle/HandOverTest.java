@@ -14,6 +14,7 @@ import io.stowage.server.snapshot.StorageStatus;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class HandOverTest {
     private final MemberActions twoFollowers = (MemberActions) Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {MemberActions.class},
-            (_, _, _) -> CompletableFuture.completedFuture(2));
+            (_, _, _) -> CompletableFuture.completedFuture(Set.of(1, 2)));
     private final HandOver handOver =
             new HandOver(new MemberSettings(0, 3, 1, 1, 1, 1, 10, false, 1, "", ""), twoFollowers, transfer);
 

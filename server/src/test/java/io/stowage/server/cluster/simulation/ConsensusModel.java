@@ -5,6 +5,8 @@ import io.stowage.server.cluster.lifecycle.Candidacy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -71,10 +73,11 @@ final class ConsensusModel {
         }
     }
 
-    int followersSince(final long sinceMs) {
-        return isLeading()
-                ? (int) Arrays.stream(reportedAtMs).filter(at -> at > sinceMs).count()
-                : 0;
+    Set<Integer> followersSince(final long sinceMs) {
+        return IntStream.range(0, reportedAtMs.length)
+                .filter(id -> isLeading() && reportedAtMs[id] > sinceMs)
+                .boxed()
+                .collect(Collectors.toSet());
     }
 
     /** Returns the lowest position that a live follower of this leader has reported. */

@@ -37,6 +37,8 @@ final class MemberProcess {
     @Nullable
     ConsensusModel module;
 
+    boolean isLeaving;
+
     private final World world;
     private final Machine machine;
     private final StorageStatus storage = new StorageStatus();
@@ -125,13 +127,14 @@ final class MemberProcess {
         if (module != null) {
             module.close();
             module = null;
+            isLeaving = false;
             candidacy.onLeft();
         }
     }
 
     private void observeActivity() {
         final Activity before = activity;
-        if (module == null) {
+        if (module == null || isLeaving) {
             activity = before == Activity.WAITING ? before : Activity.STARTING;
         } else if (module.step != ElectionState.CLOSED) {
             activity = Activity.ELECTING;

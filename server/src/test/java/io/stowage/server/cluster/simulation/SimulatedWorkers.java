@@ -6,6 +6,7 @@ import io.stowage.server.cluster.lifecycle.MemberActions;
 import io.stowage.server.cluster.log.LogState.Condition;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -110,6 +111,7 @@ final class SimulatedWorkers implements MemberActions {
 
     @Override
     public CompletableFuture<?> leave() {
+        process.isLeaving = true;
         return change(100, process::closeModule);
     }
 
@@ -119,9 +121,9 @@ final class SimulatedWorkers implements MemberActions {
     }
 
     @Override
-    public CompletableFuture<Integer> countFollowers(final int wanted) {
+    public CompletableFuture<Set<Integer>> findFollowers(final int wanted) {
         final long sinceMs = world.nowMs;
-        return submit(queries, 300, () -> process.module == null ? 0 : process.module.followersSince(sinceMs));
+        return submit(queries, 300, () -> process.module == null ? Set.of() : process.module.followersSince(sinceMs));
     }
 
     @Override
