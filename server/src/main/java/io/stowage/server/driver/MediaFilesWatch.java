@@ -18,7 +18,7 @@ import org.agrona.ErrorHandler;
  * the shared memory files of ordinary users when they log out.
  */
 public final class MediaFilesWatch implements AutoCloseable {
-    private static final long CHECK_INTERVAL_MS = 250;
+    private static final long CHECK_INTERVAL_MS = 500;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     private final File file;

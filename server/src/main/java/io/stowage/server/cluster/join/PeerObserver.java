@@ -139,7 +139,7 @@ final class PeerObserver implements AutoCloseable {
             publish();
             encryption.check();
             final JoinRules rules = rules();
-            hasAllVoters = rules.hasAllVoters();
+            hasAllVoters = !rules.own().hasLeader() && rules.hasAllVoters();
             hasIntactMajority = !rules.own().hasLeader() && rules.hasIntactMajority();
             filter.terms()
                     .review(

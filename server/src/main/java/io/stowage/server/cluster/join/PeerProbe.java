@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +33,10 @@ import org.slf4j.LoggerFactory;
  * Queries the other members for their state, and keeps the last reply of each. One thread queries; any thread may read.
  */
 final class PeerProbe implements AutoCloseable {
-    private static final int LOST_PROBES = 16;
+    private static final int MAX_SMALL_REPLIES = 16;
+    /** A member with a leader tests a sound path only once in this many rounds. */
+    private static final int PATH_TEST_ROUNDS = 6;
+
     private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final int self;
@@ -40,7 +44,7 @@ final class PeerProbe implements AutoCloseable {
     private final MemberNameResolver names;
     private final MemberEncryption encryption;
     private final Map<InetSocketAddress, Initiator> initiators = new HashMap<>();
-    private final Map<Integer, Integer> lostProbes = new HashMap<>();
+    private final Map<Integer, Integer> smallRepliesInARow = new HashMap<>();
     private final long maxAgeNs;
     private final DatagramSocket socket;
     private final byte[] received = new byte[PeerMessage.MAX_LENGTH];
@@ -71,7 +75,7 @@ final class PeerProbe implements AutoCloseable {
         socket = new DatagramSocket(0, names.address(self));
     }
 
-    /** Sends each member a query and a copy padded to {@code mtuLength}, whose token is even, and waits briefly for the replies. Late ones are read in the next round. */
+    /** Sends each member a query, at times with a copy padded to {@code mtuLength}, whose token is even, and waits briefly for the replies. Late ones are read in the next round. */
     void queryAll(final PeerState own, final int mtuLength) throws IOException {
         final List<InetSocketAddress> addresses = new ArrayList<>();
         for (final MemberEndpoints.Member member : others.members()) {
@@ -85,16 +89,22 @@ final class PeerProbe implements AutoCloseable {
         final byte[] query = new PeerMessage(false, token, own, names.list(), "", null)
                 .encode()
                 .array();
-        final ByteBuffer copy = new PeerMessage(false, token - 1, own, names.list(), "", null).encode();
-        final ByteBuffer padded = ByteBuffer.allocate(Math.clamp(mtuLength, copy.limit(), received.length));
-        padded.put(copy);
+        final ByteBuffer padded = ByteBuffer.allocate(Math.clamp(mtuLength, query.length, received.length));
+        final boolean testsPaths = !own.hasLeader()
+                || smallRepliesInARow.isEmpty()
+                || Collections.max(smallRepliesInARow.values()) >= PATH_TEST_ROUNDS;
+        if (testsPaths) {
+            padded.put(new PeerMessage(false, token - 1, own, names.list(), "", null).encode());
+        }
         final Set<Integer> answered = new HashSet<>();
         int awaited = 0;
         initiators.keySet().retainAll(addresses);
         for (final InetSocketAddress address : addresses) {
             final Initiator initiator =
                     initiators.computeIfAbsent(address, first -> new Initiator(encryption, first, false, this::send));
-            initiator.send(padded.clear());
+            if (testsPaths) {
+                initiator.send(padded.clear());
+            }
             awaited += initiator.send(ByteBuffer.wrap(query)) ? 1 : 0;
         }
         socket.setSoTimeout((int) TimeUnit.NANOSECONDS.toMillis(ROUND_NS));
@@ -115,9 +125,9 @@ final class PeerProbe implements AutoCloseable {
 
     private void checkPath(final int member, final boolean isPadded, final int length) {
         if (isPadded) {
-            lostProbes.remove(member);
+            smallRepliesInARow.remove(member);
             names.neededMtus.remove(member);
-        } else if (lostProbes.merge(member, 1, Integer::sum) == LOST_PROBES + 1) {
+        } else if (smallRepliesInARow.merge(member, 1, Integer::sum) == MAX_SMALL_REPLIES + 1) {
             final int headerLength = address().getAddress().length == Integer.BYTES ? 28 : 48;
             final int mtu = headerLength + length + (encryption.isEnabled() ? EnvelopeLayout.OVERHEAD : 0);
             names.neededMtus.put(member, mtu);

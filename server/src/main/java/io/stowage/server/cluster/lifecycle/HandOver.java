@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.lifecycle;
 
 import io.stowage.server.cluster.join.JoinRules;
+import io.stowage.server.cluster.join.PeerState;
 import io.stowage.server.cluster.leadership.LeadershipTransfer;
 import io.stowage.server.cluster.leadership.LeadershipTransfer.Stage;
 import java.util.Optional;
@@ -79,9 +80,8 @@ final class HandOver {
             return OptionalInt.empty();
         }
         final Set<Integer> reachable = followers.getNow(Set.of());
-        // A member that has begun to leave is reachable until its consensus module has closed.
         final int notVoting = (int) rules.lastKnown().stream()
-                .filter(peer -> reachable.contains(peer.member()) && !peer.isVoting())
+                .filter(peer -> reachable.contains(peer.member()) && hasStoppedVoting(peer, rules))
                 .count();
         final long ageNs = nowNs - countedFromNs;
         if (notVoting > 0 && ageNs < settings.queryTimeoutNs()) {
@@ -92,6 +92,15 @@ final class HandOver {
         // After a stalled worker or a paused process, the followers may have gone since they were counted.
         final boolean isOutdated = ageNs > 2 * settings.queryTimeoutNs();
         return OptionalInt.of(isOutdated ? 0 : Math.max(0, reachable.size() - notVoting - leaving));
+    }
+
+    /**
+     * A member that has begun to leave is reachable until its consensus module has closed. A damaged one that has become
+     * silent has probably left for its repair since it was counted.
+     */
+    private static boolean hasStoppedVoting(final PeerState lastReply, final JoinRules rules) {
+        return !lastReply.isVoting()
+                || (lastReply.readableFrom() != 0 && !rules.peers().contains(lastReply));
     }
 
     /** A follower with damaged data restarts soon, and relies on this leader's staying. */
@@ -138,6 +147,11 @@ final class HandOver {
     /** Returns how long the others get for their election: the time to notice, and a few ballots. */
     long successorTimeoutNs() {
         return 2 * settings.queryTimeoutNs() + 4 * settings.longestCandidateTimeoutNs();
+    }
+
+    /** Returns whether no hand-over is requested or being considered. */
+    boolean isIdle() {
+        return transfer.stage() == Stage.NONE && followers == null && !fitness.isConfirming();
     }
 
     boolean isDiskHung(final MemberObservation seen) {

@@ -89,6 +89,10 @@ final class LeaderFitness {
         }
     }
 
+    boolean isConfirming() {
+        return isConfirming;
+    }
+
     boolean isDiskHung(final List<MemberStatus> members) {
         final MemberStatus own = own(members);
         return own != null && own.flushMicros() >= HUNG_MICROS;

@@ -33,6 +33,10 @@ public final class MemberLifecycle {
     /** The backlog of committed but unapplied log below which a member is ready. It allows for normal lag under load. */
     private static final long CAUGHT_UP_BYTES = 16 << 20;
 
+    private static final long STEP_INTERVAL_MS = 200;
+    /** An election and a request for a hand-over are events, so a settled member only looks for slow changes. */
+    private static final long SETTLED_STEP_INTERVAL_MS = 1_000;
+
     /**
      * What readiness and monitoring show.
      *
@@ -87,6 +91,11 @@ public final class MemberLifecycle {
 
     public Status status() {
         return status;
+    }
+
+    /** Returns how long the next step may wait if there is no event. */
+    public long stepIntervalMs() {
+        return status.awaited().isEmpty() && handOver.isIdle() ? SETTLED_STEP_INTERVAL_MS : STEP_INTERVAL_MS;
     }
 
     /**

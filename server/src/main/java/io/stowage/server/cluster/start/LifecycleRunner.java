@@ -15,7 +15,6 @@ import org.agrona.ErrorHandler;
 
 /** Runs a member's {@link MemberLifecycle} on the system clock. A step follows each event, and otherwise a timer. */
 final class LifecycleRunner implements AutoCloseable {
-    private static final long INTERVAL_MS = 200;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
     /** Fetching the state takes about as long as catching up on this much log. */
@@ -30,7 +29,7 @@ final class LifecycleRunner implements AutoCloseable {
             final MemberLifecycle lifecycle, final Supplier<MemberObservation> observer, final ErrorHandler stop) {
         this.lifecycle = lifecycle;
         this.observer = observer;
-        task = new PeriodicTask("stowage-member", INTERVAL_MS, this::step, stop);
+        task = new PeriodicTask("stowage-member", 0, this::stepAndPause, error -> onError(error, stop));
     }
 
     static MemberSettings settings(final ClusterMemberContext ctx) {
@@ -55,7 +54,7 @@ final class LifecycleRunner implements AutoCloseable {
     void runFirstSteps(final boolean isOnlyMember) {
         do {
             step();
-        } while (isLaunching(isOnlyMember) && task.pause(INTERVAL_MS));
+        } while (isLaunching(isOnlyMember) && task.pause(lifecycle.stepIntervalMs()));
         if (task.isEnded() && isLaunching(isOnlyMember)) {
             throw new ServerException("the start of the member was interrupted");
         }
@@ -80,6 +79,16 @@ final class LifecycleRunner implements AutoCloseable {
 
     MemberLifecycle.Status status() {
         return lifecycle.status();
+    }
+
+    private void stepAndPause() {
+        step();
+        task.pause(lifecycle.stepIntervalMs());
+    }
+
+    private void onError(final Throwable error, final ErrorHandler stop) {
+        stop.onError(error);
+        task.pause(lifecycle.stepIntervalMs());
     }
 
     private void step() {

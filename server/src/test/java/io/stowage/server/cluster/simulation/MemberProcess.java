@@ -28,7 +28,6 @@ final class MemberProcess {
     private static final ClusterIdentity CLUSTER = new ClusterIdentity(new UUID(1, 2), 0, 0);
     private static final RetentionRule RETENTION = new RetentionRule(2, 50);
     private static final int FETCH_ENTRIES = 400;
-    private static final int STEP_INTERVAL_MS = 200;
     private static final long GIB = 1 << 30;
 
     final LeadershipTransfer transfer = new LeadershipTransfer(this::wake);
@@ -98,7 +97,6 @@ final class MemberProcess {
     }
 
     private boolean step() {
-        nextStepMs = world.nowMs + STEP_INTERVAL_MS;
         final MemberState before = state();
         final MemberObservation.Consensus consensus = module == null
                 ? new MemberObservation.Consensus(ElectionState.INIT, false, 0, 0)
@@ -113,6 +111,7 @@ final class MemberProcess {
             closeModule();
             return false;
         }
+        nextStepMs = world.nowMs + lifecycle.stepIntervalMs();
         if (state() != before) {
             world.events.add(state().label());
             wake();
