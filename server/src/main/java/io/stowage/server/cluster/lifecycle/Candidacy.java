@@ -55,7 +55,8 @@ public final class Candidacy {
         if (!isElecting || isLeader || others == Others.HAVE_LEADER) {
             leaderSeenAtNs = nowNs;
         }
-        return !isLeader && isBackingOff(nowNs) && !isNeeded(nowNs);
+        // One duty cycle can depose a leader and nominate it again, so a leader abstains in advance.
+        return (isLeader || isBackingOff(nowNs)) && !isNeeded(nowNs);
     }
 
     /** Call after the consensus module has closed. A hand-over is no sign of an unstable member. */

@@ -81,6 +81,15 @@ class CandidacyTest {
         assertThat(candidacy.abstains(false, false, now + 4)).isFalse();
     }
 
+    @Test
+    void shouldAbstainInTheDutyCycleInWhichItLosesTheLeadership() {
+        review(electing(1, Condition.INTACT), electing(2, Condition.INTACT));
+        assertThat(candidacy.abstains(true, false, now)).isTrue();
+
+        review(electing(1, Condition.INTACT), electing(2, Condition.INCOMPLETE));
+        assertThat(candidacy.abstains(true, false, now)).isFalse();
+    }
+
     private long backoff() {
         final long lostAt = now;
         loseLeadership(Condition.INTACT);
