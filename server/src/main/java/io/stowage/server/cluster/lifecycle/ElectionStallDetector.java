@@ -56,6 +56,7 @@ final class ElectionStallDetector {
     private long lastProgress;
     private long stalledNs;
     private long stalledFollowingNs;
+    private long awaitingJoinNs;
     private long reportNs;
     private long rejoinTimeoutNs;
 
@@ -125,12 +126,16 @@ final class ElectionStallDetector {
             return Verdict.WAIT;
         }
         stalledNs += passedNs;
-        stalledFollowingNs += (FOLLOWING.contains(step) || awaitsFollowers(step)) ? passedNs : 0;
+        if (step == ElectionState.LEADER_READY) {
+            awaitingJoinNs += passedNs;
+        } else if (step == ElectionState.LEADER_LOG_REPLICATION || FOLLOWING.contains(step)) {
+            stalledFollowingNs += passedNs;
+        }
         // A winner gives up before its followers rejoin, because their replay would look like progress.
-        final long limitNs = step == ElectionState.LEADER_READY ? rejoinTimeoutNs / 2 : rejoinTimeoutNs;
-        if (stalledFollowingNs >= limitNs) {
+        if (stalledFollowingNs >= rejoinTimeoutNs || awaitingJoinNs >= rejoinTimeoutNs / 2) {
             rejoinTimeoutNs *= 2;
             stalledFollowingNs = 0;
+            awaitingJoinNs = 0;
             return Verdict.REJOIN;
         }
         if (stalledNs >= reportNs) {
@@ -154,6 +159,7 @@ final class ElectionStallDetector {
     private void reset() {
         stalledNs = 0;
         stalledFollowingNs = 0;
+        awaitingJoinNs = 0;
         reportNs = REPORT_AFTER * timeoutNs;
     }
 }

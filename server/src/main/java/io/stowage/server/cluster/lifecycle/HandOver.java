@@ -85,7 +85,7 @@ final class HandOver {
                 .count();
         final long ageNs = nowNs - countedFromNs;
         if (notVoting > 0 && ageNs < settings.queryTimeoutNs()) {
-            // Or it has just joined, which its next reply will show.
+            // A follower that reports no vote is leaving, or has just joined. Its next reply will show which.
             return OptionalInt.empty();
         }
         followers = null;

@@ -49,6 +49,14 @@ class ElectionStallDetectorTest {
     }
 
     @Test
+    void shouldGiveFollowersTimeToJoinAfterASlowReplication() {
+        remainIn(ElectionState.LEADER_LOG_REPLICATION, 50);
+        remainIn(ElectionState.LEADER_READY, 30);
+
+        assertThat(verdicts).containsExactly("20 REPORT", "40 REPORT", "80 REJOIN");
+    }
+
+    @Test
     void shouldDetectElectionLoopWithoutProgress() {
         for (int round = 0; round < 30; round++) {
             remainIn(ElectionState.CANVASS, 1);
