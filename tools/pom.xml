@@ -15,8 +15,8 @@
 
   <properties>
     <!-- Many drivers start here, and each writes all its counters: no more of them than its sessions need. -->
-    <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
-    <tests.forks>3</tests.forks>
+    <tests.flags>${tests.memory} -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
+    <tests.forks>4</tests.forks>
     <jdeb.version>1.15</jdeb.version>
   </properties>
 

@@ -16,7 +16,7 @@
 
   <properties>
     <!-- Many drivers start here, and each writes all its counters: no more of them than its sessions need. -->
-    <tests.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
+    <tests.flags>${tests.memory} -XX:TieredStopAtLevel=1 -Daeron.counters.buffer.length=1m</tests.flags>
     <tests.forks>2</tests.forks>
   </properties>
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Checks that a short endurance run produces varied results and a correct state. */
+@Tag("slow")
 class EnduranceSmokeTest {
     @Test
     void shouldKeepMemoryConstantAndAccountingCorrect() {

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests how a standalone server writes snapshots while running and at shutdown, prunes them, and loads them at startup.
  */
 @Timeout(300)
+@Tag("slow")
 class SnapshotTest {
     private static final int NODES = 40;
     private static final int EVERY_BYTE_OF_HEADERS = 128;
@@ -243,7 +244,6 @@ class SnapshotTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldSkipTruncatedOrCorruptSnapshot() throws IOException {
         final ServerSummary summary = serve(TestServers.context(directory), 3);
         final Path file = store().list().getFirst().path();

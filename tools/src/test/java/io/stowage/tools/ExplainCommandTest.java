@@ -21,6 +21,7 @@ import tools.jackson.databind.JsonNode;
  * golden files; set {@code WRITE_GOLDEN=yes} in the environment to regenerate them.
  */
 @Timeout(300)
+@Tag("slow")
 class ExplainCommandTest {
     private static final Path GOLDEN = Path.of("src", "test", "resources", "explain");
     private static final long MIB = 1L << 20;
@@ -126,7 +127,6 @@ class ExplainCommandTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldExplainOneExtentOfMany() throws IOException {
         assertMatchesGoldenFile("granted-extent", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")), "--extent", "4");
     }

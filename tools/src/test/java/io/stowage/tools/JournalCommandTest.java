@@ -19,6 +19,7 @@ import tools.jackson.databind.JsonNode;
  * Tests {@code stowage journal verify}, {@code dump} and {@code stat} on the journals of stopped and running servers.
  */
 @Timeout(300)
+@Tag("slow")
 class JournalCommandTest {
     @TempDir
     private Path directory;
@@ -87,7 +88,6 @@ class JournalCommandTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldVerifyTheJournalOfARunningServer() {
         try (TestServer server = TestServer.launch(directory).withThreeNodes()) {
             final JsonNode verified =

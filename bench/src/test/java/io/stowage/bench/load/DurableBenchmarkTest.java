@@ -12,10 +12,12 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a real Stowage server against a fake peer program that prints canned results. Timings are not checked. */
+@Tag("slow")
 class DurableBenchmarkTest {
     private static final Demand ONE = new Demand(1, 1);
     private static final Demand MANY = new Demand(8, 64);

@@ -21,6 +21,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Tests long request targets and the Host header on the TLS listener. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class HttpsRequestHeadTest {
     private static final String LONG_TARGET = "/v1/leaseOwner?" + "segments=1&".repeat(8_000);
 

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +44,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class PermissionsTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);
     private static final String OUT_OF_SCOPE = "NOT_AUTHORISED OUT_OF_SCOPE";

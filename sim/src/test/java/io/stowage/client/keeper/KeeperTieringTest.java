@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Tests when extents sink and are elevated. The PERFORMANCE tier holds 200 extents, so each fills half a percent of it.
  */
+@Tag("slow")
 class KeeperTieringTest {
     private final PolicyCluster cluster = new PolicyCluster(1);
     private final Store store = cluster.store;

@@ -63,14 +63,17 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRepeatExactlyWithTheSameSeed() {
         // given
         final SimulationOptions options = SimulationOptions.of(77, 800);
 
-        // when, then
-        assertThat(Simulation.run(options)).isEqualTo(Simulation.run(options));
-        assertThat(Simulation.run(SimulationOptions.of(78, 800)).stateHash())
-                .isNotEqualTo(Simulation.run(options).stateHash());
+        // when
+        final SimulationResult first = Simulation.run(options);
+
+        // then
+        assertThat(Simulation.run(options)).isEqualTo(first);
+        assertThat(Simulation.run(SimulationOptions.of(78, 800)).stateHash()).isNotEqualTo(first.stateHash());
     }
 
     @Test

@@ -18,12 +18,12 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests {@code stowage up}, the first command that a new user runs, as a separate process. */
 @Timeout(300)
+@Tag("slow")
 class UpIT {
     @TempDir
     private Path scratch;
 
     @Test
-    @Tag("slow")
     void shouldRegisterLocalDisksAndKeepTheirChunksAcrossARestart() {
         final String directory = scratch.resolve("data").toString();
         final JsonNode before;

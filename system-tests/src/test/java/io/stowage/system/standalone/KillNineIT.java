@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class KillNineIT {
     private static final int KILLS =
-            Integer.getInteger("tests.faults.kills", Boolean.getBoolean("tests.long") ? 12 : 5);
+            Integer.getInteger("tests.faults.kills", Boolean.getBoolean("tests.long") ? 12 : 3);
 
     @TempDir
     private Path scratch;

@@ -18,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the certificates that {@code init --tls} creates, verifying them with the real {@code openssl}. */
+@Tag("slow")
 class InitTlsTest {
     private static final String MEMBERS = "0=alpha:5710,1=10.0.0.2:5710,2=[fd00::3]:6710";
 

@@ -12,16 +12,26 @@ final class Packing {
      * {@code width * n}. The result has the unit of the sizes: segments or bytes.
      */
     static long extents(final Collection<Long> sizes, final int width) {
+        final long[] hosts = sizes.stream().mapToLong(Long::longValue).toArray();
         long least = 0;
-        long most = sizes.stream().mapToLong(Long::longValue).sum() / width;
+        long most = cappedSum(hosts, Long.MAX_VALUE) / width;
         while (least < most) {
             final long tried = least + (most - least + 1) / 2;
-            if (sizes.stream().mapToLong(size -> Math.min(size, tried)).sum() >= tried * width) {
+            if (cappedSum(hosts, tried) >= tried * width) {
                 least = tried;
             } else {
                 most = tried - 1;
             }
         }
         return least;
+    }
+
+    /** A stream would take a quarter of the simulator's time here. */
+    private static long cappedSum(final long[] sizes, final long cap) {
+        long sum = 0;
+        for (final long size : sizes) {
+            sum += Math.min(size, cap);
+        }
+        return sum;
     }
 }
