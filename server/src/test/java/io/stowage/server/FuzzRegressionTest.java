@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.Role;
 import io.stowage.server.datagram.FuzzedDatagrams;
 import io.stowage.server.encryption.FuzzedEnvelopes;
+import io.stowage.server.relay.FuzzedBatches;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +60,14 @@ class FuzzRegressionTest {
         corpus.addAll(FuzzedEnvelopes.corpus());
 
         run(corpus, FILE_MUTATIONS, FuzzedEnvelopes::fuzzerTestOneInput);
+    }
+
+    @Test
+    void shouldUnpackOrDropAnyBatch() throws IOException {
+        final List<byte[]> corpus = new ArrayList<>(savedFindings("batches"));
+        corpus.add(FuzzedBatches.example());
+
+        run(corpus, MUTATIONS, FuzzedBatches::fuzzerTestOneInput);
     }
 
     @Test

@@ -17,7 +17,8 @@ import io.stowage.codecs.wire.Templates;
 import io.stowage.engine.Engine;
 import io.stowage.engine.command.Frame;
 import io.stowage.server.ingress.CatchUpThrottle;
-import io.stowage.server.ingress.QueryWindow;
+import io.stowage.server.ingress.RequestWindow;
+import io.stowage.server.relay.RelayLink;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Objects;
@@ -34,16 +35,17 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderPacing {
     private static final int SESSION_OFFSET =
             MessageHeaderDecoder.ENCODED_LENGTH + SessionMessageHeaderDecoder.clusterSessionIdEncodingOffset();
-    private static final long REPLAY_LEAD_BYTES = 256 << 10;
-    private static final int MAX_PAUSES = 20;
+    private static final long REPLAY_LEAD_BYTES = 64 << 10;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** A follower reports no position while it takes a snapshot. After this time it counts as down. */
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final LongSupplier applied;
-    private final CatchUpThrottle reservations = new CatchUpThrottle();
-    private final QueryWindow queries = new QueryWindow();
+    private final CatchUpThrottle reservations;
+    private final long[] reservationSlices = new long[RequestWindow.SESSION_SLOTS];
+    private final BatchAppender batches;
+    private final RequestWindow queries = new RequestWindow(RequestWindow.QUERIES);
     private ClusterMember[] members = {};
     private @Nullable Object publisher;
 
@@ -51,7 +53,9 @@ public final class LeaderPacing {
     private @Nullable Publication log;
 
     /** {@code applied} supplies the log position that the service has reached. */
-    public LeaderPacing(final LongSupplier applied) {
+    public LeaderPacing(final LongSupplier applied, final RelayLink relay) {
+        this.reservations = relay.throttle();
+        this.batches = new BatchAppender(relay);
         this.applied = applied;
     }
 
@@ -73,7 +77,8 @@ public final class LeaderPacing {
         if (step == ElectionState.LEADER_REPLAY.code()) {
             // After the replay, the module waits for its service without sending heartbeats, and could be deposed.
             final long wanted = module.commitPositionCounter().getPlain() - REPLAY_LEAD_BYTES;
-            for (int i = 0; i < MAX_PAUSES && applied.getAsLong() < wanted; i++) {
+            final long maxPauses = module.leaderHeartbeatTimeoutNs() / 5 / PAUSE_NS;
+            for (long i = 0; i < maxPauses && applied.getAsLong() < wanted; i++) {
                 LockSupport.parkNanos(PAUSE_NS);
             }
         }
@@ -83,8 +88,12 @@ public final class LeaderPacing {
         } else if (log == null) {
             log = (Publication) AeronFields.get(Objects.requireNonNull(publisher), "publication");
             queries.clear();
+            reservations.onLeading(log.position());
         } else if (reservations.isDue(nowMs)) {
-            reservations.refill(nowMs, catchUpPosition(TimeUnit.MILLISECONDS.toNanos(nowMs)));
+            reservations.refill(nowMs, log.position(), catchUpPosition(TimeUnit.MILLISECONDS.toNanos(nowMs)));
+        }
+        if (log != null) {
+            batches.append(module, log);
         }
     }
 
@@ -110,19 +119,19 @@ public final class LeaderPacing {
                 return next.onFragment(buffer, offset, length, header);
             }
             final long session = buffer.getLong(offset + SESSION_OFFSET, ByteOrder.LITTLE_ENDIAN);
+            final int slot = Math.floorMod(session, reservationSlices.length);
             final int template = Engine.templateId(buffer, offset + prefix, length - prefix);
             final boolean isQuery = Templates.isQuery(template);
             final boolean isReservation = template == ReserveForAllocationDecoder.TEMPLATE_ID;
             if ((isQuery && !queries.admits(session, applied.getAsLong()))
-                    || (isReservation && !reservations.admits(session))) {
+                    || (isReservation && !reservations.admits(reservationSlices[slot]))) {
                 return Action.ABORT;
             }
-            final long before = led.position();
             final Action action = next.onFragment(buffer, offset, length, header);
             if (isQuery && action != Action.ABORT) {
                 queries.onLogged(session, led.position());
             } else if (isReservation && action != Action.ABORT) {
-                reservations.onLogged(session, led.position() - before);
+                reservationSlices[slot] = reservations.onAdmitted();
             }
             return action;
         };

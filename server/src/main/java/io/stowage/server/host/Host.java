@@ -29,6 +29,7 @@ import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.lifecycle.ServerErrorLog;
 import io.stowage.server.lifecycle.ServingChecks;
 import io.stowage.server.lifecycle.StallWatch;
+import io.stowage.server.relay.RelayLink;
 import io.stowage.server.session.FileWatch;
 import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotSchedule;
@@ -256,14 +257,15 @@ public final class Host {
             final UUID clusterId,
             final String channel,
             final DoorHost.Leadership leadership,
-            final DoorHost.@Nullable ChunkWay chunks) {
+            final DoorHost.@Nullable ChunkWay chunks,
+            final @Nullable RelayLink relay) {
         final TlsEndpoint endpoint = ctx.tlsEndpoint();
         if (endpoint != null) {
             final DoorHost listenerContext = new DoorHost(ctx, clusterId, channel, leadership, chunks, errors);
             listenerContext.events(status.events());
             listenerContext.pages(pages);
             listenerContext.storage(status.storage);
-            final TlsListener listener = keep(TlsListener.open(endpoint.address(), listenerContext));
+            final TlsListener listener = keep(TlsListener.open(endpoint.address(), listenerContext, relay));
             authenticationMonitor.watch(listener);
             status.tls(listener);
             listener.addTo(checks);

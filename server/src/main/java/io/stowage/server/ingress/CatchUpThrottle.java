@@ -1,58 +1,87 @@
 package io.stowage.server.ingress;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * Limits reservations to half the rate of a follower that catches up, but not below a third of their earlier rate.
- * They are admitted in bursts, because Aeron ends a catch-up only when the follower has the leader's very last byte. Not
- * thread-safe.
+ * They are admitted in bursts, because Aeron ends a catch-up only when the follower has the leader's very last byte.
+ *
+ * <p>It counts requests, because one in a batch takes a fraction of the bytes. One thread refills it, and any may admit.
  */
 public final class CatchUpThrottle {
     public static final long NONE = -1;
 
     static final long SLICE_MS = 100;
-    static final long MIN_SLICE_BYTES = 100 << 10;
+    static final long MIN_PER_SLICE = 500;
 
     /** The longest throttling. It is earned back at a tenth of the rate, so a member that keeps failing gains little. */
     static final long DEADLINE_MS = 60_000;
 
     private static final int AVERAGED_SLICES = 32;
+    private static final long UNLIMITED = Long.MAX_VALUE;
 
-    private final long[] sliceBySession = new long[QueryWindow.SESSION_SLOTS];
-    private long sliceMs;
+    private final AtomicLong admitted = new AtomicLong();
+    private volatile long sliceMs;
+    private volatile long allowed = UNLIMITED;
     private long followerPosition = NONE;
-    private long allowedBytes = Long.MAX_VALUE;
-    private long usedBytes;
-    private long averageBytes;
+    private long leaderPosition;
+    private double averageCount;
+    private double averageBytes;
     private long spentMs;
+
+    /** Starts to measure the log at this position, when the member becomes the leader. */
+    public void onLeading(final long logPosition) {
+        leaderPosition = logPosition;
+        followerPosition = NONE;
+        allowed = UNLIMITED;
+    }
 
     public boolean isDue(final long nowMs) {
         return Math.abs(nowMs - sliceMs) >= SLICE_MS;
     }
 
-    /** Begins a time slice. {@code position} is the log position of a follower that catches up, or {@link #NONE}. */
-    public void refill(final long nowMs, final long position) {
+    /**
+     * Begins a time slice.
+     *
+     * @param logPosition the end of the leader's log.
+     * @param position the log position of a follower that catches up, or {@link #NONE}.
+     */
+    public void refill(final long nowMs, final long logPosition, final long position) {
         final long passedMs = Math.clamp(nowMs - sliceMs, SLICE_MS, 10 * SLICE_MS);
-        if (allowedBytes == Long.MAX_VALUE) {
-            averageBytes += (usedBytes * SLICE_MS / passedMs - averageBytes) / AVERAGED_SLICES;
+        final double slices = (double) passedMs / SLICE_MS;
+        final long count = admitted.getAndSet(0);
+        if (allowed == UNLIMITED) {
+            averageCount += (count / slices - averageCount) / AVERAGED_SLICES;
+            averageBytes += ((logPosition - leaderPosition) / slices - averageBytes) / AVERAGED_SLICES;
             spentMs = Math.max(0, spentMs - passedMs / 10);
         } else {
             spentMs += passedMs;
         }
-        final long floorBytes = Math.max(MIN_SLICE_BYTES, averageBytes / 3) * passedMs / SLICE_MS;
-        allowedBytes = position == NONE || followerPosition == NONE || spentMs >= DEADLINE_MS
-                ? Long.MAX_VALUE
-                : Math.max(floorBytes, (position - followerPosition) / 2);
+        if (position == NONE || followerPosition == NONE || spentMs >= DEADLINE_MS) {
+            allowed = UNLIMITED;
+        } else {
+            // A follower reports only bytes, so its requests are estimated from the recent log.
+            final double followerCount = (position - followerPosition) * averageCount / Math.max(1, averageBytes);
+            final double floor = Math.max(MIN_PER_SLICE, averageCount / 3) * slices;
+            allowed = Math.round(Math.max(floor, followerCount / 2));
+        }
         followerPosition = position;
+        leaderPosition = logPosition;
         sliceMs = nowMs;
-        usedBytes = 0;
     }
 
-    /** Each session gets one reservation in each slice, so that none starves or times out. */
-    public boolean admits(final long session) {
-        return usedBytes < allowedBytes || sliceBySession[Math.floorMod(session, sliceBySession.length)] != sliceMs;
+    /**
+     * Each session gets one reservation in each slice, so that none starves or times out.
+     *
+     * @param lastSlice what {@link #onAdmitted} last returned for the session, or 0.
+     */
+    public boolean admits(final long lastSlice) {
+        return admitted.get() < allowed || lastSlice != sliceMs;
     }
 
-    public void onLogged(final long session, final long bytes) {
-        sliceBySession[Math.floorMod(session, sliceBySession.length)] = sliceMs;
-        usedBytes += bytes;
+    /** Counts a reservation, and returns its time slice. */
+    public long onAdmitted() {
+        admitted.incrementAndGet();
+        return sliceMs;
     }
 }

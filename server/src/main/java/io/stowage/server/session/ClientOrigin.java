@@ -7,10 +7,15 @@ import io.stowage.codecs.wire.IpAddresses;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A client's name and address for the audit trail. They are kept encoded, so that logging them does not allocate. */
 public final class ClientOrigin {
+    /** The encoded length: the name and then the address, each padded with zeros. */
+    public static final int LENGTH = AuditClientEncoder.nameLength() + AuditClientEncoder.addressLength();
+
     public static final ClientOrigin UNKNOWN = new ClientOrigin("", "");
 
     private final byte[] name;
@@ -42,6 +47,18 @@ public final class ClientOrigin {
     /** Returns whether the changes that a role makes or attempts are audited. */
     public static boolean isAudited(final Role role) {
         return role == Role.OPERATOR || role == Role.SERVICE_MANAGER || role == Role.READ_ONLY;
+    }
+
+    public static ClientOrigin read(final DirectBuffer buffer, final int offset) {
+        final ClientOrigin origin = new ClientOrigin("", "");
+        buffer.getBytes(offset, origin.name);
+        buffer.getBytes(offset + origin.name.length, origin.address);
+        return origin;
+    }
+
+    public void writeTo(final MutableDirectBuffer buffer, final int offset) {
+        buffer.putBytes(offset, name);
+        buffer.putBytes(offset + name.length, address);
     }
 
     public void writeTo(final AuditClientEncoder entry) {

@@ -13,11 +13,20 @@ import org.jspecify.annotations.Nullable;
  * host may supply a header that precedes each frame. Confined to the thread that sends replies.
  */
 public final class ReplyChannel {
+    /** A receiver in this process, which takes the place of the publication. */
+    public interface LocalTarget {
+        int maxFrameLength();
+
+        /** Returns false under back pressure. */
+        boolean offer(DirectBuffer buffer, int offset, int length);
+    }
+
     private static final DirectBuffer NO_PREFIX = new UnsafeBuffer(new byte[0]);
 
     private final DirectBuffer prefix;
     private final ReplyQueue queue;
     private @Nullable ExclusivePublication publication;
+    private @Nullable LocalTarget local;
     private long registrationId = Aeron.NULL_VALUE;
     private boolean queueUsed;
 
@@ -44,6 +53,11 @@ public final class ReplyChannel {
     /** Requests the publication from the media driver. Call {@link #pollOpening} to complete this. */
     public void open(final Aeron aeron, final String channel, final int streamId) {
         registrationId = aeron.asyncAddExclusivePublication(channel, streamId);
+    }
+
+    /** Sends to a receiver in this process, without the header. */
+    public void open(final LocalTarget target) {
+        local = target;
     }
 
     /** Returns whether the publication has been requested but is not available yet. */
@@ -82,6 +96,9 @@ public final class ReplyChannel {
 
     /** Returns the maximum frame length in bytes, or 0 until the publication is available. */
     public int maxFrameLength() {
+        if (local != null) {
+            return local.maxFrameLength();
+        }
         return publication == null ? 0 : publication.maxMessageLength() - prefix.capacity();
     }
 
@@ -95,7 +112,7 @@ public final class ReplyChannel {
             if (outcome != SendOutcome.QUEUED) {
                 return outcome;
             }
-        } else if (publication != null && length > maxFrameLength()) {
+        } else if ((publication != null || local != null) && length > maxFrameLength()) {
             // It could never be sent, and would block the queue.
             return SendOutcome.TOO_LONG;
         }
@@ -150,6 +167,12 @@ public final class ReplyChannel {
     }
 
     private SendOutcome offer(final DirectBuffer buffer, final int offset, final int length) {
+        if (local != null) {
+            if (length > local.maxFrameLength()) {
+                return SendOutcome.TOO_LONG;
+            }
+            return local.offer(buffer, offset, length) ? SendOutcome.SENT : SendOutcome.QUEUED;
+        }
         final ExclusivePublication target = publication;
         if (target == null) {
             return SendOutcome.QUEUED;

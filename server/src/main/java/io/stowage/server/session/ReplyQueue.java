@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A bounded queue of frames for a slow client, stored in a ring buffer that grows on demand. Each record has these
+ * A bounded queue of frames to or from one client, stored in a ring buffer that grows on demand. Each record has these
  * fields, by byte offset:
  *
  * <pre>
@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>A frame is never split, so it can be sent in place. The queue of a client that keeps up has no buffer.
  */
-final class ReplyQueue {
+public final class ReplyQueue {
     static final int HEADER_LENGTH = 8;
     private static final int WRAP = -1;
     private static final UnsafeBuffer NONE = new UnsafeBuffer(new byte[0]);
@@ -32,11 +32,11 @@ final class ReplyQueue {
     private int used;
 
     /** Creates a queue that takes a buffer from the pool only when a frame is added. */
-    ReplyQueue(final ReplyBufferPool memory) {
+    public ReplyQueue(final ReplyBufferPool memory) {
         this.memory = memory;
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return used == 0;
     }
 
@@ -49,7 +49,7 @@ final class ReplyQueue {
     }
 
     /** Appends a frame, or returns false if that would exceed the size limit. */
-    boolean add(final DirectBuffer source, final int offset, final int length) {
+    public boolean add(final DirectBuffer source, final int offset, final int length) {
         final int needed = HEADER_LENGTH + BitUtil.align(length, HEADER_LENGTH);
         while (!fits(needed)) {
             if (capacity >= memory.maxCapacity()) {
@@ -72,24 +72,24 @@ final class ReplyQueue {
     }
 
     /** Returns the buffer that holds the oldest frame. It is valid until the queue changes. */
-    DirectBuffer buffer() {
+    public DirectBuffer buffer() {
         return buffer;
     }
 
     /** Returns the offset of the oldest frame. The queue must not be empty. */
-    int peekOffset() {
+    public int peekOffset() {
         skipWrap();
         return head + HEADER_LENGTH;
     }
 
     /** Returns the length of the oldest frame, in bytes. The queue must not be empty. */
-    int peekLength() {
+    public int peekLength() {
         skipWrap();
         return buffer.getInt(head);
     }
 
     /** Drops the oldest frame; the queue must not be empty. */
-    void remove() {
+    public void remove() {
         skipWrap();
         final int taken = HEADER_LENGTH + BitUtil.align(buffer.getInt(head), HEADER_LENGTH);
         head += taken;
@@ -118,12 +118,12 @@ final class ReplyQueue {
     }
 
     /** Drops all frames. */
-    void clear() {
+    public void clear() {
         hold(buffer, 0);
     }
 
     /** Returns the buffer to the pool. The queue must be empty. */
-    void release() {
+    public void release() {
         if (capacity > 0) {
             memory.release(buffer);
             hold(NONE, 0);

@@ -204,7 +204,7 @@ public final class ServerAssembly implements AutoCloseable {
             ctx.terminationHook().run();
         });
         run(errors);
-        host.openTls(state.clusterId(), Protocol.IPC_CHANNEL, DoorHost.Leadership.ALONE, chunks);
+        host.openTls(state.clusterId(), Protocol.IPC_CHANNEL, DoorHost.Leadership.ALONE, chunks, null);
         status.endedBy(this::failure);
         status.leadsWhen(this::isRunning);
         status.waitsFor(this::notReadyReason);

@@ -16,6 +16,7 @@ import io.stowage.codecs.wire.Framing;
 import io.stowage.engine.Engine;
 import io.stowage.server.door.Caller;
 import io.stowage.server.door.DoorHost;
+import io.stowage.server.relay.ClientRelay;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.EndReason;
 import io.stowage.server.session.Refusal;
@@ -199,7 +200,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             return true;
         }
         if (!host.hasLedSince(session.beganNs)) {
-            end(session, FrameServer.LEADERSHIP_LOST);
+            end(session, ClientRelay.LEADERSHIP_LOST);
             return true;
         }
         if (!session.isOpen()) {
@@ -338,9 +339,9 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             final var _ = channel.write(buffer, channel.voidPromise());
             isUnflushed = true;
         }
-        // Close a slow client's connection, but always allow for one reply of the maximum length.
+        // Close a slow client's connection, with the allowance of an Aeron session: half a term and the queue.
         isClosing |=
-                channel.bytesBeforeWritable() > settings.replyQueueBytes() + settings.responseTermBufferLength() / 8;
+                channel.bytesBeforeWritable() > settings.replyQueueBytes() + settings.responseTermBufferLength() / 2;
     }
 
     private void schedule() {

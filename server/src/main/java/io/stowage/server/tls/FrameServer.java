@@ -1,12 +1,13 @@
 package io.stowage.server.tls;
 
 import io.stowage.client.StowageException;
-import io.stowage.codecs.Reason;
-import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.server.door.Caller;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.lifecycle.Wakeups;
+import io.stowage.server.relay.ClientRelay;
+import io.stowage.server.relay.RelayLink;
+import io.stowage.server.relay.RelayedClient;
 import io.stowage.server.session.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,23 +20,23 @@ import org.jspecify.annotations.Nullable;
  * listener thread.
  */
 final class FrameServer {
-    static final Refusal LEADERSHIP_LOST =
-            new Refusal(ResultCode.NOT_LEADER, Reason.NONE, "this member is no longer the leader; reconnect");
-
     private final DoorHost host;
     private final FrameHandshakes handshakes;
     private final @Nullable TlsChunkSessions chunks;
     private final Set<FrameConnection> all = new LinkedHashSet<>();
     private final List<RelayedSession> relayed = new ArrayList<>();
     private final List<FrameConnection> scheduled = new ArrayList<>();
+    private final @Nullable RelayLink link;
+    private @Nullable ClientRelay relay;
     private boolean wasLeading;
     private boolean isAwaiting;
     private boolean hasRelayed;
     private long nowNs;
 
-    FrameServer(final DoorHost host) {
+    FrameServer(final DoorHost host, final @Nullable RelayLink link) {
         final DoorHost.ChunkWay route = host.chunks();
         this.host = host;
+        this.link = link;
         this.handshakes = new FrameHandshakes(host, this);
         this.chunks = route == null
                 ? null
@@ -59,11 +60,11 @@ final class FrameServer {
 
     /** Returns whether any authenticated session exists, to which the server may send events at any time. */
     boolean hasSessions() {
-        return !relayed.isEmpty() || (chunks != null && !chunks.isEmpty());
+        return !relayed.isEmpty() || (relay != null && relay.hasSessions()) || (chunks != null && !chunks.isEmpty());
     }
 
     /**
-     * Returns whether, at the last poll, any session relayed through an internal SDK session was connecting or waiting
+     * Returns whether, at the last poll, any relayed session was connecting or waiting
      * for a reply. The listener then polls more often.
      */
     boolean isAwaiting() {
@@ -74,6 +75,16 @@ final class FrameServer {
     void connect(final TlsClientSession session) {
         if (session.claim.role() == Role.CHUNK && chunks != null) {
             session.upstream = chunks.add(session);
+            return;
+        }
+        if (link != null && link.isEnabled() && RelayedClient.isBatched(session.claim.role())) {
+            if (relay == null) {
+                relay = new ClientRelay(
+                        link,
+                        host.context().maxCommandBytes(),
+                        host.context().sessions().responseTermBufferLength());
+            }
+            session.upstream = new BatchedSession(session, host, relay);
             return;
         }
         try {
@@ -93,11 +104,12 @@ final class FrameServer {
     int poll(final long timeNs) {
         nowNs = timeNs;
         final boolean isLeading = host.isLeading();
+        int work = relay == null ? 0 : relay.poll();
         if (wasLeading && !isLeading) {
-            endAll(LEADERSHIP_LOST);
+            endAll(ClientRelay.LEADERSHIP_LOST);
         }
         wasLeading = isLeading;
-        int work = chunks == null ? 0 : chunks.poll();
+        work += chunks == null ? 0 : chunks.poll();
         isAwaiting = false;
         for (int i = relayed.size() - 1; i >= 0; i--) {
             final RelayedSession session = relayed.get(i);
@@ -117,6 +129,12 @@ final class FrameServer {
         if (count > 0) {
             scheduled.subList(0, count).clear();
         }
+        if (relay != null) {
+            final boolean hasSubmitted = relay.flush();
+            hasRelayed |= hasSubmitted;
+            isAwaiting |= relay.isAwaiting();
+            work += hasSubmitted ? 1 : 0;
+        }
         return work;
     }
 
@@ -127,7 +145,7 @@ final class FrameServer {
 
     /** Returns whether a connection has frames to retry. */
     boolean hasRetries() {
-        return !scheduled.isEmpty();
+        return !scheduled.isEmpty() || (relay != null && relay.hasWaiting());
     }
 
     /** Wakes the threads that take the requests received so far. */

@@ -11,6 +11,7 @@ import io.stowage.codecs.wire.Templates;
 import io.stowage.engine.Engine;
 import io.stowage.server.door.DoorHost;
 import io.stowage.server.ingress.RequestValidator;
+import io.stowage.server.relay.ClientRelay;
 import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ClientOrigin;
 import io.stowage.server.session.Refusal;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Relays a TLS client's session through an internal SDK session with this host. Frames pass unchanged, and so does back
  * pressure: replies that the connection cannot take stay in the host's bounded queue, whose overflow ends the session
- * as for any slow client.
+ * as for any slow client. A member at feature level 7 uses a {@link BatchedSession} instead.
  */
 final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
     /**
@@ -140,7 +141,7 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
     @Override
     public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
         if (client != null && !host.maySubmit(client, session.beganNs)) {
-            session.connection.end(session, FrameServer.LEADERSHIP_LOST);
+            session.connection.end(session, ClientRelay.LEADERSHIP_LOST);
             return true;
         }
         final boolean isQuery = Templates.isQuery(Engine.templateId(buffer, offset, length));

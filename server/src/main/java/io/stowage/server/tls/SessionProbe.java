@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether a client's session that did not open was the server's fault, by opening one through the same
- * ingress, log and reply channel. It does nothing while any TLS client gets replies. Polled on the listener thread.
+ * consensus module, log and service. It does nothing while any TLS client gets replies. Polled on the listener thread.
  */
 final class SessionProbe implements AutoCloseable {
     private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(3);

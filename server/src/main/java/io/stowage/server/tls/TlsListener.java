@@ -22,6 +22,7 @@ import io.stowage.server.door.ListenerSettings;
 import io.stowage.server.driver.SystemLimits;
 import io.stowage.server.lifecycle.ServingChecks;
 import io.stowage.server.lifecycle.Wakeups;
+import io.stowage.server.relay.RelayLink;
 import io.stowage.server.session.EndReason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -101,7 +102,7 @@ public final class TlsListener implements AutoCloseable {
     private volatile int port;
     private volatile boolean isClosed;
 
-    private TlsListener(final DoorHost host, final Certificates certificates) {
+    private TlsListener(final DoorHost host, final Certificates certificates, final @Nullable RelayLink relay) {
         final ListenerSettings ctx = host.context();
         final Function<DoorHost, HttpsSide> httpsFactory = ctx.https();
         this.host = host;
@@ -112,7 +113,7 @@ public final class TlsListener implements AutoCloseable {
         this.connections = new Connections((int) Math.min(usable, ctx.config().smallNumber(Key.TLS_MAX_CONNECTIONS)));
         this.probe = new SessionProbe(host);
         this.deferred = new DeferredHandshakes(host);
-        this.frames = new FrameServer(host);
+        this.frames = new FrameServer(host, relay);
         this.https = httpsFactory == null ? null : httpsFactory.apply(host);
         thread.setDaemon(true);
     }
@@ -121,10 +122,12 @@ public final class TlsListener implements AutoCloseable {
      * Binds the port and starts the listener.
      *
      * @param host the listener's context, which is closed with it.
+     * @param relay the path for batches of requests; null on a standalone server.
      * @throws ServerException if the address or the TLS files cannot be used.
      */
-    public static TlsListener open(final InetSocketAddress address, final DoorHost host) {
-        final TlsListener opened = new TlsListener(host, new Certificates(host.context()));
+    public static TlsListener open(
+            final InetSocketAddress address, final DoorHost host, final @Nullable RelayLink relay) {
+        final TlsListener opened = new TlsListener(host, new Certificates(host.context()), relay);
         opened.thread.start();
         try {
             opened.bind(address);

@@ -10,6 +10,8 @@ class CatchUpThrottleTest {
 
     private final CatchUpThrottle throttle = new CatchUpThrottle();
     private long nowMs;
+    private long logPosition;
+    private long slice;
 
     @Test
     void shouldFollowTheFollowerDownToAThirdOfTheEarlierRate() {
@@ -20,15 +22,15 @@ class CatchUpThrottleTest {
 
         assertThat(admittedInSlice(4 << 20)).isEqualTo(2 << 20);
         assertThat(admittedInSlice(4 << 20)).isEqualTo(DEMAND / 3);
-        assertThat(throttle.admits(2)).as("another session's first reservation").isTrue();
+        assertThat(throttle.admits(0)).as("another session's first reservation").isTrue();
         assertThat(admittedInSlice(CatchUpThrottle.NONE)).isEqualTo(DEMAND);
     }
 
     @Test
     void shouldLeaveALightLoadAlone() {
-        throttle.refill(nowMs, 0);
+        throttle.refill(nowMs, 0, 0);
 
-        assertThat(admittedInSlice(0)).isEqualTo(CatchUpThrottle.MIN_SLICE_BYTES);
+        assertThat(admittedInSlice(0)).isEqualTo(CatchUpThrottle.MIN_PER_SLICE * ENTRY);
     }
 
     @Test
@@ -45,10 +47,11 @@ class CatchUpThrottleTest {
     private long admittedInSlice(final long followerPosition) {
         nowMs += CatchUpThrottle.SLICE_MS;
         assertThat(throttle.isDue(nowMs)).isTrue();
-        throttle.refill(nowMs, followerPosition);
+        throttle.refill(nowMs, logPosition, followerPosition);
         long bytes = 0;
-        for (; bytes < DEMAND && throttle.admits(1); bytes += ENTRY) {
-            throttle.onLogged(1, ENTRY);
+        for (; bytes < DEMAND && throttle.admits(slice); bytes += ENTRY) {
+            slice = throttle.onAdmitted();
+            logPosition += ENTRY;
         }
         return bytes;
     }

@@ -38,13 +38,15 @@ import org.junit.jupiter.api.Test;
 class FrameConnectionTest {
     private static final UUID CLUSTER = new UUID(1, 2);
 
-    private final FrameServer frameServer = new FrameServer(new DoorHost(
-            new StandaloneServer.Context(),
-            CLUSTER,
-            Protocol.IPC_CHANNEL,
-            new ReelectedLeader(),
-            null,
-            LangUtil::rethrowUnchecked));
+    private final FrameServer frameServer = new FrameServer(
+            new DoorHost(
+                    new StandaloneServer.Context(),
+                    CLUSTER,
+                    Protocol.IPC_CHANNEL,
+                    new ReelectedLeader(),
+                    null,
+                    LangUtil::rethrowUnchecked),
+            null);
     private final EmbeddedChannel channel = new EmbeddedChannel() {
         @Override
         protected SocketAddress remoteAddress0() {

@@ -262,7 +262,8 @@ class TlsFailoverTest {
                             Protocol.IPC_CHANNEL,
                             this,
                             new DoorHost.ChunkWay(link, this),
-                            LangUtil::rethrowUnchecked));
+                            LangUtil::rethrowUnchecked),
+                    null);
         }
 
         @Override

@@ -31,7 +31,7 @@ public final class MemberLifecycle {
     private static final long DISK_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     /** The backlog of committed but unapplied log below which a member is ready. It allows for normal lag under load. */
-    private static final long CAUGHT_UP_BYTES = 16 << 20;
+    private static final long CAUGHT_UP_BYTES = 2 << 20;
 
     private static final long STEP_INTERVAL_MS = 200;
     /** An election and a request for a hand-over are events, so a settled member only looks for slow changes. */

@@ -67,7 +67,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         final long grownBytes =
                 position - host.status().storage.snapshotPosition.get();
         // A follower with a full disk cannot trigger the snapshot that lets it delete its log.
-        if (grownBytes >= ctx.snapshots().intervalBytes()
+        if (cost.unbatchedBytes(grownBytes) >= ctx.snapshots().intervalBytes()
                 || retention.wantsSnapshot()
                 || (grownBytes >= ctx.log().segmentBytes() / 2
                         && members.stream().anyMatch(MemberStatus::isDiskNearlyFull))) {

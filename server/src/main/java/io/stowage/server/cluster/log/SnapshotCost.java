@@ -27,6 +27,10 @@ public final class SnapshotCost {
     /** Limits the effect of a stall. */
     private static final long MAX_SPACING_NS = 300_000_000_000L;
 
+    /** The log that a small request takes in an entry of its own. */
+    private static final long REQUEST_BYTES = 192;
+
+    private final AtomicLong savedBytes = new AtomicLong();
     private long lastEntryNs = System.nanoTime();
     private boolean isPaused;
     private volatile long resumedNs = lastEntryNs;
@@ -46,7 +50,18 @@ public final class SnapshotCost {
         appliedNs.setRelease(appliedNs.getPlain() + durationNs);
     }
 
+    /** Reports a batch. Its requests take as long to replay as if each had an entry of its own. */
+    public void onBatch(final int requests, final int bytes) {
+        savedBytes.setRelease(savedBytes.getPlain() + Math.max(0, requests * REQUEST_BYTES - bytes));
+    }
+
+    /** Returns about how long the log since the last snapshot would be without batches. */
+    long unbatchedBytes(final long grownBytes) {
+        return grownBytes + savedBytes.get();
+    }
+
     public void onSnapshot(final long durationNs) {
+        savedBytes.setRelease(0);
         writeNs = durationNs;
         isPaused = true;
     }
@@ -58,7 +73,7 @@ public final class SnapshotCost {
         final long spacingNs = Math.max(
                 SPACING_IN_PAUSES * pauseNs,
                 Math.max(SPACING_IN_FLUSHES * flushNs, SPACING_NS_PER_INDEX_BYTE * indexBytes));
-        return grownBytes >= (appliedNs.get() >= REPLAY_WARM_NS ? MIN_BYTES : REPLAY_BYTES)
+        return unbatchedBytes(grownBytes) >= (appliedNs.get() >= REPLAY_WARM_NS ? MIN_BYTES : REPLAY_BYTES)
                 && nowNs - resumedNs >= Math.min(spacingNs, MAX_SPACING_NS);
     }
 }

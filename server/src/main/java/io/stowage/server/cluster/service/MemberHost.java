@@ -9,6 +9,7 @@ import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.status.MemberStatuses;
 import io.stowage.server.host.AuthenticationMonitor;
 import io.stowage.server.lifecycle.ErrorRelay;
+import io.stowage.server.relay.RelayLink;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param hashPublisher publishes the member's state hashes.
  * @param currentTerm supplies the term of the current leader, or -1 during an election.
  * @param datagramListener the datagram listener for chunks, or null.
+ * @param relay carries the TLS listener's other clients.
  * @param status the status that the admin listener serves.
  * @param authenticationMonitor tracks problems with listeners and credentials.
  * @param errorHandler receives non-fatal errors.
@@ -39,6 +41,7 @@ public record MemberHost(
         StateHashPublisher hashPublisher,
         LongSupplier currentTerm,
         @Nullable MemberDatagramListener datagramListener,
+        RelayLink relay,
         HostStatus status,
         AuthenticationMonitor authenticationMonitor,
         ErrorRelay errorHandler) {}

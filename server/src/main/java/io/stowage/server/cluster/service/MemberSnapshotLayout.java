@@ -16,15 +16,26 @@ package io.stowage.server.cluster.service;
  * <p>From feature level 5 on, the format is {@link #PACKED_FORMAT}, which shortens the pause. The engine's snapshot has
  * no hashes, and END holds its CRC-32C instead. Each payload is compressed by {@link ZeroPacking}; lengths, offsets and
  * the checksum refer to the unpacked bytes.
+ *
+ * <p>Once a cluster at feature level 7 has had a batched session, the format is {@link #BATCHED_FORMAT}. BEGIN then ends
+ * with the last assigned session ID, and there are two more frames:
+ *
+ * <pre>
+ *  BATCHED    client number  session ID  the {@code RelayedClient}; replaces SESSION
+ *  ENGINE_ID  zero           session ID  the ID that was assigned to this Aeron session
+ * </pre>
  */
 final class MemberSnapshotLayout {
     static final int FORMAT = 1;
     static final int PACKED_FORMAT = 2;
+    static final int BATCHED_FORMAT = 3;
 
     static final int BEGIN = 1;
     static final int SESSION = 2;
     static final int PIECE = 3;
     static final int END = 4;
+    static final int BATCHED = 5;
+    static final int ENGINE_ID = 6;
 
     static final int TYPE_OFFSET = 0;
     static final int DETAIL_OFFSET = TYPE_OFFSET + Integer.BYTES;

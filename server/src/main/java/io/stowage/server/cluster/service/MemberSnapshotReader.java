@@ -1,13 +1,20 @@
 package io.stowage.server.cluster.service;
 
 import static io.stowage.server.cluster.service.MemberSnapshotLayout.*;
+import static io.stowage.server.cluster.service.MemberSnapshotLayout.BATCHED;
+import static io.stowage.server.cluster.service.MemberSnapshotLayout.BATCHED_FORMAT;
+import static io.stowage.server.cluster.service.MemberSnapshotLayout.ENGINE_ID;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.stowage.engine.Engine;
 import io.stowage.server.ServerException;
 import io.stowage.server.cluster.session.ClusterSession;
+import io.stowage.server.cluster.session.ClusterSessions;
+import io.stowage.server.relay.RelayedClient;
 import io.stowage.server.snapshot.SnapshotIntake;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
@@ -25,11 +32,14 @@ final class MemberSnapshotReader implements AutoCloseable {
     private final Path home;
     private final Long2LongHashMap states = new Long2LongHashMap(NOT_SAVED);
     private final Long2LongHashMap refusedAtMs = new Long2LongHashMap(NOT_SAVED);
+    private final Long2LongHashMap engineIds = new Long2LongHashMap(NOT_SAVED);
+    private final List<ClusterSession> batched = new ArrayList<>();
     private final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
     private final CRC32C checksum = new CRC32C();
     private @Nullable SnapshotIntake intake;
     private boolean isPacked;
     private long position;
+    private long lastAssignedId;
     private long stateHash;
     private boolean isDone;
 
@@ -65,8 +75,11 @@ final class MemberSnapshotReader implements AutoCloseable {
         require(length >= LENGTH, "a frame is truncated");
         final long second = buffer.getLong(offset + SECOND_OFFSET, LITTLE_ENDIAN);
         switch (type) {
-            case BEGIN -> onBegin(detail, first);
+            case BEGIN -> onBegin(detail, first, second);
             case SESSION -> onSession(detail, first, second);
+            case BATCHED ->
+                onBatched(detail, first, RelayedClient.decode(buffer, offset + SECOND_OFFSET, length - SECOND_OFFSET));
+            case ENGINE_ID -> engineIds.put(first, second);
             case END -> onEnd(first, second);
             default -> throw damaged("it has a frame of type " + type);
         }
@@ -91,6 +104,13 @@ final class MemberSnapshotReader implements AutoCloseable {
         final long saved = states.get(session.id());
         require(saved != NOT_SAVED, "session " + session.id() + " is missing in it");
         session.restore(STATES[(int) saved], refusedAtMs.get(session.id()));
+        session.engineId(engineIds.getOrDefault(session.id(), session.id()));
+    }
+
+    /** Adds the batched sessions, which Aeron's own session list lacks. */
+    void restoreBatched(final ClusterSessions sessions) {
+        sessions.lastAssignedId(lastAssignedId);
+        batched.forEach(sessions::add);
     }
 
     @Override
@@ -100,14 +120,15 @@ final class MemberSnapshotReader implements AutoCloseable {
         }
     }
 
-    private void onBegin(final int format, final long begunPosition) {
+    private void onBegin(final int format, final long begunPosition, final long assignedId) {
         require(intake == null, "it begins twice");
-        isPacked = format == PACKED_FORMAT;
+        isPacked = format == PACKED_FORMAT || format == BATCHED_FORMAT;
         if (format != FORMAT && !isPacked) {
             throw new ServerException("the cluster's snapshot has format " + format + ", this program reads up to "
-                    + PACKED_FORMAT + "; start the release that wrote it");
+                    + BATCHED_FORMAT + "; start the release that wrote it");
         }
         position = begunPosition;
+        lastAssignedId = format == BATCHED_FORMAT ? assignedId : 0;
         intake = new SnapshotIntake(home);
     }
 
@@ -115,6 +136,13 @@ final class MemberSnapshotReader implements AutoCloseable {
         require(state >= 0 && state < STATES.length, "a session has an unknown state");
         states.put(sessionId, state);
         refusedAtMs.put(sessionId, whenRefusedMs);
+    }
+
+    private void onBatched(final int clientNumber, final long sessionId, final @Nullable RelayedClient client) {
+        if (client == null || clientNumber <= 0 || sessionId > lastAssignedId) {
+            throw damaged("session " + sessionId + " is malformed");
+        }
+        batched.add(new ClusterSession(sessionId, clientNumber, client));
     }
 
     private void onPiece(final long at, final DirectBuffer buffer, final int offset, final int length) {

@@ -1,6 +1,9 @@
 package io.stowage.server.cluster.service;
 
 import static io.stowage.server.cluster.service.MemberSnapshotLayout.*;
+import static io.stowage.server.cluster.service.MemberSnapshotLayout.BATCHED;
+import static io.stowage.server.cluster.service.MemberSnapshotLayout.BATCHED_FORMAT;
+import static io.stowage.server.cluster.service.MemberSnapshotLayout.ENGINE_ID;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.stowage.engine.Engine;
@@ -8,6 +11,7 @@ import io.stowage.engine.snapshot.SnapshotCheck;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
+import io.stowage.server.relay.RelayedClient;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -40,10 +44,13 @@ final class MemberSnapshotWriter {
 
     void write(final Engine engine, final ClusterSessions sessions) {
         isPacked = engine.level() >= FeatureLevel.V0_5;
-        send(BEGIN, isPacked ? PACKED_FORMAT : FORMAT, engine.position(), 0);
+        if (sessions.lastAssignedId() != 0) {
+            send(BEGIN, BATCHED_FORMAT, engine.position(), sessions.lastAssignedId());
+        } else {
+            send(BEGIN, isPacked ? PACKED_FORMAT : FORMAT, engine.position(), 0);
+        }
         for (int i = 0; i < sessions.size(); i++) {
-            final ClusterSession session = sessions.at(i);
-            send(SESSION, session.state().ordinal(), session.id(), session.refusedAtMs());
+            writeSession(sessions.at(i));
         }
         if (isPacked) {
             engine.snapshotWithoutHashes(this::writePieces);
@@ -51,6 +58,21 @@ final class MemberSnapshotWriter {
             engine.snapshot(this::writePieces);
         }
         send(END, 0, written, isPacked ? checksum.getValue() : stateHash);
+    }
+
+    private void writeSession(final ClusterSession session) {
+        if (session.isBatched()) {
+            frame.putInt(TYPE_OFFSET, BATCHED, LITTLE_ENDIAN);
+            frame.putInt(DETAIL_OFFSET, session.clientNumber(), LITTLE_ENDIAN);
+            frame.putLong(FIRST_OFFSET, session.id(), LITTLE_ENDIAN);
+            new RelayedClient(session.role(), session.sender(), session.origin()).encode(frame, SECOND_OFFSET);
+            sink.onFrame(frame, SECOND_OFFSET + RelayedClient.LENGTH);
+            return;
+        }
+        send(SESSION, session.state().ordinal(), session.id(), session.refusedAtMs());
+        if (session.engineId() != session.id()) {
+            send(ENGINE_ID, 0, session.id(), session.engineId());
+        }
     }
 
     private void writePieces(final DirectBuffer buffer, final int offset, final int length) {

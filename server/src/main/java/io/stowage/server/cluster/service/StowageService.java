@@ -2,12 +2,14 @@ package io.stowage.server.cluster.service;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
+import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.RecoveryState;
+import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.stowage.codecs.ChunkFramesDecoder;
 import io.stowage.codecs.ConnectRequestDecoder;
@@ -16,6 +18,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.RaiseMembersDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionCloseDecoder;
 import io.stowage.codecs.SessionKeepAliveDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
@@ -47,6 +50,7 @@ import io.stowage.server.host.MachineSetup;
 import io.stowage.server.host.NewChunkIds;
 import io.stowage.server.ingress.RequestValidator;
 import io.stowage.server.lifecycle.Wakeups;
+import io.stowage.server.relay.BatchLayout;
 import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.SessionEventFrame;
 import io.stowage.server.snapshot.SnapshotStore;
@@ -75,6 +79,9 @@ public final class StowageService implements ClusteredService {
     /** How long a refused client has to read the reason before its session is closed, in log time. */
     private static final long REFUSAL_LINGER_MS = 200;
 
+    /** Aeron delivers up to 50 entries without a pause, which as batches can take long. */
+    private static final long BACKGROUND_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
     private final ClusterMemberContext ctx;
     private final Engine engine;
     private final MemberLimits limits;
@@ -91,6 +98,7 @@ public final class StowageService implements ClusteredService {
     private final HostEntryFrames hostFrames = new HostEntryFrames();
     private final RequestValidator validator;
     private final ChunkEntries chunkEntries;
+    private final BatchEntries batches;
     private final MemberAudit audit;
     private final TermLogger termLogger;
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
@@ -104,6 +112,7 @@ public final class StowageService implements ClusteredService {
     private boolean isBusy;
 
     private long appliedAtNs = System.nanoTime();
+    private long workedAtNs = appliedAtNs;
     private long droppedCount;
     private long refusedCount;
     private long queryCount;
@@ -137,6 +146,11 @@ public final class StowageService implements ClusteredService {
                 .atLevel(engine::level);
         this.audit = new MemberAudit(engine, this::apply);
         this.chunkEntries = new ChunkEntries(validator, this::apply);
+        this.batches = new BatchEntries(
+                sessions,
+                session -> replies().add(session),
+                this::onRequest,
+                (session, timestamp) -> close(session, timestamp, CloseReason.CLIENT_ACTION));
     }
 
     @Override
@@ -149,6 +163,7 @@ public final class StowageService implements ClusteredService {
                     sessions,
                     ctx.sessions(),
                     listener == null ? null : listener.link(),
+                    host.relay(),
                     new SessionEventFrame(
                             ctx.clusterId().getMostSignificantBits(),
                             ctx.clusterId().getLeastSignificantBits(),
@@ -216,14 +231,10 @@ public final class StowageService implements ClusteredService {
             }
             followLeader(principal);
             final ClusterSession session = new ClusterSession(client, principal);
-            final ClusterSession displaced =
-                    sessions.displacedBy(session, ctx.sessions().maxSessions());
-            sessions.add(session);
-            replies().onOpened(session);
-            if (displaced != null) {
-                // Only the leader closes it, so the other members' session limits do not matter.
-                replies().endLater(displaced);
+            if (session.role() == Role.EXTENT_MANAGER && sessions.lastAssignedId() != 0) {
+                session.engineId(sessions.assignId());
             }
+            replies().add(session);
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
         } finally {
@@ -242,17 +253,16 @@ public final class StowageService implements ClusteredService {
         isBusy = true;
         try {
             final ClusterSession session = client == null ? null : sessions.byId(client.id());
-            if (session == null) {
-                droppedCount++;
-                return;
-            }
             replies().timestampMs(timestamp);
-            onFrame(session, timestamp, buffer, offset, length);
+            if (session != null) {
+                onFrame(session, timestamp, buffer, offset, length);
+            } else if (engine.level() >= FeatureLevel.V0_7 && BatchEntries.isBatch(buffer, offset)) {
+                onBatch(timestamp, buffer, offset, length);
+            } else {
+                droppedCount++;
+            }
             replies().closeMarkedSessions();
             logPages.onEntry(timestamp, buffer, header);
-            if (chunkFeed != null) {
-                chunkFeed.workIfOverdue(appliedAtNs);
-            }
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
         } finally {
@@ -285,9 +295,7 @@ public final class StowageService implements ClusteredService {
         try {
             final ClusterSession session = sessions.byId(client.id());
             if (session != null) {
-                apply(timestamp, hostFrames.sessionClosed(EngineSessionIds.ofStream(session, engine.level())));
-                replies().onClosed(session, closeReason);
-                sessions.remove(session);
+                close(session, timestamp, closeReason);
             }
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
@@ -304,6 +312,7 @@ public final class StowageService implements ClusteredService {
                 ctx.sessions().access().onLeader(engine);
                 coordinator().lead();
             } else {
+                host.relay().endTerm();
                 coordinator().follow();
             }
         } catch (final RuntimeException | Error e) {
@@ -329,6 +338,11 @@ public final class StowageService implements ClusteredService {
             progress.leader(leaderMemberId, leadershipTermId);
             termLogger.onTerm(leaderMemberId, leadershipTermId, logPosition);
             coordinator().beginTerm(leadershipTermId, logPosition);
+            batches.closeAll(timestamp);
+            if (replies().isLeading()) {
+                host.relay().beginTerm(leadershipTermId);
+                ctx.media().wakeups().tls().wake();
+            }
             if (engine.isStarted()) {
                 // Reschedule by the new leader's clock. If the previous one was hours ahead, so is the pending tick.
                 scheduleTick(timestamp + ctx.tickIntervalMs());
@@ -365,24 +379,29 @@ public final class StowageService implements ClusteredService {
         }
         isBusy = true;
         try {
-            final int workCount = replies().work()
-                    + coordinator().work(nowNs)
-                    + journal.work(nowNs)
-                    + disk.work(nowNs)
-                    + ctx.sessions().access().work(engine)
-                    + (chunkFeed == null ? 0 : chunkFeed.work(nowNs))
-                    + host.status().queries().answer(engine);
-            progress.logPosition(cluster().logPosition());
-            termLogger.poll();
-            if (workCount > 0) {
-                publishCounters();
-            }
-            return workCount;
+            return backgroundWork(nowNs);
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
         } finally {
             isBusy = false;
         }
+    }
+
+    private int backgroundWork(final long nowNs) {
+        workedAtNs = nowNs;
+        final int workCount = replies().work()
+                + coordinator().work(nowNs)
+                + journal.work(nowNs)
+                + disk.work(nowNs)
+                + ctx.sessions().access().work(engine)
+                + (chunkFeed == null ? 0 : chunkFeed.work(nowNs))
+                + host.status().queries().answer(engine);
+        progress.logPosition(cluster().logPosition());
+        termLogger.poll();
+        if (workCount > 0) {
+            publishCounters();
+        }
+        return workCount;
     }
 
     /** Wakes the threads that deliver the replies of the last duty cycle, and returns whether any are still queued. */
@@ -392,12 +411,30 @@ public final class StowageService implements ClusteredService {
 
     @Override
     public void onTerminate(final Cluster terminated) {
+        host.relay().endTerm();
         if (coordinator != null) {
             coordinator.leave();
         }
         journal.commit();
         publishCounters();
         progress.role(Cluster.Role.FOLLOWER);
+    }
+
+    private void close(final ClusterSession session, final long timestamp, final CloseReason reason) {
+        apply(timestamp, hostFrames.sessionClosed(EngineSessionIds.ofStream(session, engine.level())));
+        replies().onClosed(session, reason);
+        sessions.remove(session);
+    }
+
+    private void onBatch(final long timestamp, final DirectBuffer buffer, final int offset, final int length) {
+        final int records = batches.apply(timestamp, buffer, offset, length);
+        droppedCount += records == 0 ? 1 : 0;
+        progress.snapshotCost.onBatch(records, length);
+        host.relay().onApplied(records);
+        if (appliedAtNs - workedAtNs >= BACKGROUND_INTERVAL_NS) {
+            backgroundWork(appliedAtNs);
+            replies().wakeReceivers(ctx.media().wakeups());
+        }
     }
 
     private void onFrame(
@@ -446,6 +483,9 @@ public final class StowageService implements ClusteredService {
                     onQuery(session, buffer, offset, length);
                 }
             }
+        }
+        if (chunkFeed != null) {
+            chunkFeed.workIfOverdue(appliedAtNs);
         }
     }
 
@@ -551,6 +591,13 @@ public final class StowageService implements ClusteredService {
         validator.enforce(limits.inEffect());
         final int maxBytes = Math.min(ctx.maxCommandBytes(), limits.inEffect().maxCommandBytes());
         handshake = new ClusterHandshake(ctx.clusterId(), ctx.sessions(), ctx.memberId(), maxBytes, replies());
+        if (engine.level() >= FeatureLevel.V0_7) {
+            final int maxEntryBytes =
+                    FrameDescriptor.computeMaxMessageLength(ctx.log().termLength());
+            host.relay()
+                    .enable(Math.min(
+                            maxBytes, maxEntryBytes - AeronCluster.SESSION_HEADER_LENGTH - BatchLayout.OVERHEAD));
+        }
     }
 
     private void followLeader(final Principal principal) {
@@ -692,6 +739,7 @@ public final class StowageService implements ClusteredService {
                 followLeader(principalOf(client));
                 sessions.add(session);
             }
+            reader.restoreBatched(sessions);
         }
         final UUID found = new UUID(engine.clusterHigh(), engine.clusterLow());
         if (engine.isStarted() && !found.equals(ctx.clusterId())) {

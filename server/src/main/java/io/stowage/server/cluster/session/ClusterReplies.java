@@ -11,6 +11,8 @@ import io.stowage.codecs.Role;
 import io.stowage.engine.ReplySink;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.lifecycle.Wakeups;
+import io.stowage.server.relay.RelayLink;
+import io.stowage.server.session.EndReason;
 import io.stowage.server.session.RefusalFrame;
 import io.stowage.server.session.ReplyBufferPool;
 import io.stowage.server.session.ReplyChannel;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +32,13 @@ import org.jspecify.annotations.Nullable;
  * is closed through the log. Confined to the service thread.
  */
 public final class ClusterReplies implements ReplySink {
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
+
     private final ClusterSessions sessions;
     private final SessionContext settings;
     private final ReplyBufferPool memory;
     private final @Nullable DatagramLink chunks;
+    private final RelayLink relay;
     private final ErrorHandler errorHandler;
     private final List<ClusterSession> pending = new ArrayList<>();
     private final ReplyHeaderDecoder replyHeader = new ReplyHeaderDecoder();
@@ -54,6 +60,7 @@ public final class ClusterReplies implements ReplySink {
             final ClusterSessions sessions,
             final SessionContext settings,
             final @Nullable DatagramLink chunks,
+            final RelayLink relay,
             final SessionEventFrame event,
             final ErrorHandler errorHandler) {
         this.cluster = cluster;
@@ -62,6 +69,7 @@ public final class ClusterReplies implements ReplySink {
         this.sessions = sessions;
         this.settings = settings;
         this.chunks = chunks;
+        this.relay = relay;
         this.memory = new ReplyBufferPool(settings.replyQueueBytes());
         this.errorHandler = errorHandler;
     }
@@ -71,7 +79,10 @@ public final class ClusterReplies implements ReplySink {
         isLeading = true;
         for (int i = 0; i < sessions.size(); i++) {
             sessions.at(i).inherit();
-            connect(sessions.at(i));
+            // A batched session ends at the first entry of the new term.
+            if (!sessions.at(i).isBatched()) {
+                connect(sessions.at(i));
+            }
         }
     }
 
@@ -121,9 +132,18 @@ public final class ClusterReplies implements ReplySink {
         timestampMs = value;
     }
 
-    public void onOpened(final ClusterSession session) {
+    /** Adds a session. Only the leader enforces the session limit, so the other members' settings do not matter. */
+    public void add(final ClusterSession session) {
+        final ClusterSession displaced = isLeading ? sessions.displacedBy(session, settings.maxSessions()) : null;
+        sessions.add(session);
         if (isLeading) {
             connect(session);
+        }
+        if (displaced != null) {
+            endLater(displaced, EndReason.EVICTED);
+        }
+        if (session.isBatched()) {
+            trySend(session, EMPTY, 0, 0);
         }
     }
 
@@ -197,7 +217,7 @@ public final class ClusterReplies implements ReplySink {
         boolean someAreLeft = false;
         for (int i = 0; i < sessions.size(); i++) {
             final ClusterSession session = sessions.at(i);
-            if (session.mustEnd() && !cluster.closeClientSession(session.id())) {
+            if (session.mustEnd() && !session.isBatched() && !cluster.closeClientSession(session.id())) {
                 someAreLeft = true;
             }
         }
@@ -206,7 +226,16 @@ public final class ClusterReplies implements ReplySink {
 
     /** Marks a session to be closed through the log. Does nothing on a follower. */
     public void endLater(final ClusterSession session) {
+        endLater(session, EndReason.RESPONSE_LOST);
+    }
+
+    /** Only a batched client learns the reason, because Aeron Cluster sends none. */
+    private void endLater(final ClusterSession session, final EndReason reason) {
         if (isLeading) {
+            if (session.isBatched() && !session.mustEnd()) {
+                relay.evict(session.clientNumber(), reason);
+                hasRelayed = true;
+            }
             session.endLater();
             hasSessionsToClose = true;
         }
@@ -254,7 +283,9 @@ public final class ClusterReplies implements ReplySink {
 
     @Override
     public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        if (EngineSessionIds.isDatagramSession(sessionId)) {
+        // An assigned ID can outgrow 32 bits, so look it up before its halves are interpreted.
+        final ClusterSession known = sessions.byId(sessionId);
+        if (known == null && EngineSessionIds.isDatagramSession(sessionId)) {
             // A leader without a datagram listener may still apply frames that its predecessor received. No chunk
             // awaits those replies here.
             if (chunks != null) {
@@ -263,7 +294,8 @@ public final class ClusterReplies implements ReplySink {
             }
             return;
         }
-        final ClusterSession session = sessions.byId(EngineSessionIds.clusterSessionId(sessionId));
+        final ClusterSession session =
+                known != null ? known : sessions.byId(EngineSessionIds.clusterSessionId(sessionId));
         if (session != null && session.isOpen()) {
             send(session, buffer, offset, length);
         }
@@ -302,7 +334,8 @@ public final class ClusterReplies implements ReplySink {
                 queuedCount++;
                 markPending(session);
             }
-            case QUEUE_FULL, GONE -> endLater(session);
+            case QUEUE_FULL -> endLater(session, EndReason.TOO_SLOW);
+            case GONE -> endLater(session);
             case TOO_LONG -> {
                 return false;
             }
@@ -350,6 +383,10 @@ public final class ClusterReplies implements ReplySink {
     private void connect(final ClusterSession session) {
         final ResponseChannel channel = session.channel();
         final ReplyChannel replies = session.attachReplies(memory, leadershipTermId);
+        if (session.isBatched()) {
+            replies.open(relay.repliesTo(session.clientNumber()));
+            return;
+        }
         // A relayed session ends with the leadership of the member that opened it.
         if (channel == null || (session.isRelayed() && session.isInherited())) {
             endLater(session);

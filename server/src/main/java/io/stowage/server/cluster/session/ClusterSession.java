@@ -8,6 +8,7 @@ import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.cluster.service.ClientSession;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.LocalReplyStream;
+import io.stowage.server.relay.RelayedClient;
 import io.stowage.server.session.AccessControl;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.ClientIdentity;
@@ -35,7 +36,11 @@ public final class ClusterSession implements SessionIdentity {
         REFUSED
     }
 
-    private final ClientSession client;
+    private static final int NOT_BATCHED = 0;
+
+    private final long id;
+    private final int clientNumber;
+    private final int responseStreamId;
     private final Principal principal;
     private final ClientOrigin origin;
     private final UnsafeBuffer egressHeader = new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH]);
@@ -43,6 +48,7 @@ public final class ClusterSession implements SessionIdentity {
     private final @Nullable ResponseChannel channel;
 
     private State state = State.NEW;
+    private long engineId;
     private long refusedAtMs;
     private @Nullable AuthenticatedClient authenticated;
     private @Nullable ReplyChannel replies;
@@ -51,7 +57,10 @@ public final class ClusterSession implements SessionIdentity {
     private boolean isInherited;
 
     public ClusterSession(final ClientSession client, final Principal principal) {
-        this.client = client;
+        this.id = client.id();
+        this.engineId = id;
+        this.clientNumber = NOT_BATCHED;
+        this.responseStreamId = client.responseStreamId();
         this.principal = principal;
         this.channel = ResponseChannel.parse(isRelayed() ? CommonContext.IPC_CHANNEL : client.responseChannel());
         // Aeron Cluster hides a client's source address, but the client has answered a challenge on its response
@@ -64,6 +73,19 @@ public final class ClusterSession implements SessionIdentity {
                 .clusterSessionId(client.id());
     }
 
+    /** Creates the open session of a client that travels in batches. */
+    public ClusterSession(final long id, final int clientNumber, final RelayedClient client) {
+        this.id = id;
+        this.engineId = id;
+        this.clientNumber = clientNumber;
+        this.responseStreamId = 0;
+        this.principal = Principal.of(client);
+        this.channel = null;
+        this.origin = client.origin();
+        this.state = State.OPEN;
+        headerEncoder.wrapAndApplyHeader(egressHeader, 0, new MessageHeaderEncoder());
+    }
+
     /** Returns the endpoint of a channel that is not acceptable. Commands can arrive before its session is closed. */
     private static String endpointOf(final String channel) {
         try {
@@ -74,7 +96,26 @@ public final class ClusterSession implements SessionIdentity {
     }
 
     public long id() {
-        return client.id();
+        return id;
+    }
+
+    /** Returns the ID that {@link ClusterSessions} has assigned for the engine, or else the session's own. */
+    public long engineId() {
+        return engineId;
+    }
+
+    public void engineId(final long value) {
+        engineId = value;
+    }
+
+    /** Returns whether the session travels in the leader's batches, and so is unknown to Aeron Cluster. */
+    public boolean isBatched() {
+        return clientNumber != NOT_BATCHED;
+    }
+
+    /** Returns the number by which batches name the session. */
+    public int clientNumber() {
+        return clientNumber;
     }
 
     /** Returns whether the TLS listener of the leader at that time opened the session. */
@@ -83,7 +124,7 @@ public final class ClusterSession implements SessionIdentity {
     }
 
     int responseStreamId() {
-        return isRelayed() ? LocalReplyStream.of(id()) : client.responseStreamId();
+        return isRelayed() ? LocalReplyStream.of(id()) : responseStreamId;
     }
 
     @Override
@@ -104,6 +145,9 @@ public final class ClusterSession implements SessionIdentity {
 
     /** Returns whether this member still accepts the secret with which the session was opened. Only the leader asks. */
     public boolean hasValidSecret(final AccessControl access) {
+        if (isBatched()) {
+            return true; // The TLS listener checks its clients' credentials.
+        }
         if (authenticated == null) {
             authenticated = access.clients()
                     .add(ClientIdentity.ofSecret(principal.credential(), role(), principal.secretId()), role(), "");

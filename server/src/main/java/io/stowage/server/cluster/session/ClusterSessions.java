@@ -5,6 +5,7 @@ import io.stowage.server.session.SessionQuotas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +13,33 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterSessions {
     private final Long2ObjectHashMap<ClusterSession> byId = new Long2ObjectHashMap<>();
     private final List<ClusterSession> ordered = new ArrayList<>();
+    private final Int2ObjectHashMap<ClusterSession> byClientNumber = new Int2ObjectHashMap<>();
     private long newestId;
+    private long lastAssignedId;
 
+    /** Finds a session by its own ID, or by the one that was assigned to it. */
     @Nullable
     public ClusterSession byId(final long sessionId) {
         return byId.get(sessionId);
+    }
+
+    public @Nullable ClusterSession byClientNumber(final int number) {
+        return byClientNumber.get(number);
+    }
+
+    /** Returns the next ID of the sequence that {@link EngineSessionIds} describes. */
+    public long assignId() {
+        lastAssignedId = Math.max(lastAssignedId + 1, EngineSessionIds.FIRST_ASSIGNED);
+        return lastAssignedId;
+    }
+
+    /** Returns the last assigned ID, or 0 if the cluster has never had a batched session. */
+    public long lastAssignedId() {
+        return lastAssignedId;
+    }
+
+    public void lastAssignedId(final long saved) {
+        lastAssignedId = saved;
     }
 
     public int size() {
@@ -28,7 +51,7 @@ public final class ClusterSessions {
         return ordered.get(index);
     }
 
-    /** Returns the highest ID of any session ever added, even if it has since been removed, or 0 if there was none. */
+    /** Returns the highest ID of any Aeron session ever added, even if it has since been removed, or 0 if there was none. */
     public long newestId() {
         return newestId;
     }
@@ -54,7 +77,12 @@ public final class ClusterSessions {
         if (byId.put(session.id(), session) != null) {
             throw new IllegalStateException("session " + session.id() + " was opened twice");
         }
-        newestId = Math.max(newestId, session.id());
+        if (session.isBatched()) {
+            byClientNumber.put(session.clientNumber(), session);
+        } else {
+            byId.put(session.engineId(), session);
+            newestId = Math.max(newestId, session.id());
+        }
         int index = ordered.size();
         while (index > 0 && ordered.get(index - 1).id() > session.id()) {
             index--;
@@ -64,6 +92,8 @@ public final class ClusterSessions {
 
     public void remove(final ClusterSession session) {
         if (byId.remove(session.id()) != null) {
+            byId.remove(session.engineId());
+            byClientNumber.remove(session.clientNumber());
             ordered.remove(session);
         }
     }

@@ -14,8 +14,15 @@ import io.stowage.engine.state.FeatureLevel;
  * </pre>
  *
  * <p>Other roles, and all sessions below feature level 2, use the Aeron Cluster session ID unchanged.
+ *
+ * <p>Batched sessions have no such ID, so they are numbered in the order of the log, from {@link #FIRST_ASSIGNED}. An
+ * extent manager's higher ID also supersedes its others. After the first batched session, its Aeron sessions therefore
+ * get their IDs from the same sequence.
  */
 public final class EngineSessionIds {
+    /** Above the IDs of Aeron Cluster, which must already fit into 31 bits for the chunks' sessions. */
+    static final long FIRST_ASSIGNED = 3_000_000_001L;
+
     private EngineSessionIds() {}
 
     /**
@@ -23,7 +30,9 @@ public final class EngineSessionIds {
      * 32 bits if the client is a chunk and the feature level {@code level} is at least 2.
      */
     public static long ofStream(final ClusterSession session, final int level) {
-        return session.role() == Role.CHUNK && level >= FeatureLevel.V0_2 ? session.id() << Integer.SIZE : session.id();
+        return session.role() == Role.CHUNK && level >= FeatureLevel.V0_2
+                ? session.id() << Integer.SIZE
+                : session.engineId();
     }
 
     /**

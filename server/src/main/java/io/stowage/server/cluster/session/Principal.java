@@ -10,6 +10,7 @@ import io.stowage.codecs.SessionPrincipalEncoder;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
+import io.stowage.server.relay.RelayedClient;
 import io.stowage.server.session.ClientOrigin;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,12 @@ public record Principal(
     /** The length of the fields that all versions have, because the leader may run an older release. */
     private static final int MIN_LENGTH =
             MessageHeaderDecoder.ENCODED_LENGTH + FirstBlock.length(SessionPrincipalDecoder.class);
+
+    /** Returns the principal of a batched session, which never starts a cluster. */
+    static Principal of(final RelayedClient client) {
+        return new Principal(
+                0, 0, 0, 0, client.role(), client.sender(), true, CredentialKind.RELAY, 0, client.origin(), null);
+    }
 
     /** Returns whether the leader's own TLS listener opened the session. */
     public boolean isRelay() {

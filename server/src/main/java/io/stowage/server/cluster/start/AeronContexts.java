@@ -28,6 +28,7 @@ import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.lifecycle.ErrorRelay;
+import io.stowage.server.relay.RelayLink;
 import io.stowage.server.session.SessionQuotas;
 import io.stowage.server.snapshot.StorageStatus;
 import java.io.File;
@@ -156,7 +157,8 @@ final class AeronContexts {
                 .idleStrategySupplier(idle.of(service));
     }
 
-    ConsensusModule.Context consensus(final long rulesHash, final BooleanSupplier hasState, final JoinGate gate) {
+    ConsensusModule.Context consensus(
+            final long rulesHash, final BooleanSupplier hasState, final JoinGate gate, final RelayLink relay) {
         final ClusterAuthenticator authenticator = new ClusterAuthenticator(
                 ctx.clusterId(), rulesHash, ctx.sessions(), ctx.members().areLoopback(), hasState);
         authenticator.initialRules(gate::initialRules);
@@ -190,7 +192,7 @@ final class AeronContexts {
                 .authenticatorSupplier(() -> authenticator)
                 .authorisationServiceSupplier(ClusterAuthorisation::new)
                 .appVersion(RULES_VERSION)
-                .idleStrategySupplier(idle.of(module));
+                .idleStrategySupplier(idle.of(module, relay));
     }
 
     /**

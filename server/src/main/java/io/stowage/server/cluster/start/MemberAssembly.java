@@ -66,6 +66,7 @@ import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.lifecycle.VitalThreads;
+import io.stowage.server.relay.RelayLink;
 import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.server.snapshot.StorageStatus;
@@ -108,6 +109,7 @@ public final class MemberAssembly implements AutoCloseable {
     private final MemberProgress memberProgress = new MemberProgress();
     private final MemberStatuses statuses = new MemberStatuses();
     private final LeadershipTransfer transfer = new LeadershipTransfer(this::wakeLifecycle);
+    private final RelayLink relay = new RelayLink();
     private final Candidacy candidacy;
     private final LifecycleRunner lifecycle;
     private final MemberCore core = new MemberCore(this::launch);
@@ -192,7 +194,8 @@ public final class MemberAssembly implements AutoCloseable {
                     ctx.clusterId(),
                     "cluster:" + ctx.memberId() + '=' + me().ingress(),
                     new MemberLeadership(this, host.keep(PeerWatch.start(ctx, errors))),
-                    datagramListener == null ? null : new DoorHost.ChunkWay(datagramListener.link(), datagramListener));
+                    datagramListener == null ? null : new DoorHost.ChunkWay(datagramListener.link(), datagramListener),
+                    relay);
         }
         logStart();
         lifecycle.runFirstSteps(ctx.members().size() == 1);
@@ -229,6 +232,7 @@ public final class MemberAssembly implements AutoCloseable {
                     opened.keep(StateHashPublisher.start(ctx, names, core::hasLeader)),
                     core::currentTerm,
                     datagramListener,
+                    relay,
                     host.status(),
                     host.authenticationMonitor(),
                     errors);
@@ -356,9 +360,9 @@ public final class MemberAssembly implements AutoCloseable {
                 .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
         joined.keep(candidacy::onLeft);
-        final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition);
+        final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition, relay);
         final ConsensusModule launched = joined.keep(gate.launch(
-                contexts.consensus(limits.rulesHash(), () -> memberProgress.position() > 0, gate)
+                contexts.consensus(limits.rulesHash(), () -> memberProgress.position() > 0, gate, relay)
                         .clusterTimeConsumerSupplier(module -> new CatchUpBackoff(module)
                                 .andThen(time -> pacing.onCycle(module, time))
                                 .andThen(time -> AeronContexts.allowLocalIngress(module))

@@ -17,6 +17,7 @@ import io.stowage.server.lifecycle.Sleeper;
 import io.stowage.server.lifecycle.Wakeups;
 import io.stowage.server.lifecycle.WakingIdleStrategy;
 import io.stowage.server.lifecycle.WakingIdleStrategy.AfterCycle;
+import io.stowage.server.relay.RelayLink;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -66,8 +67,10 @@ final class MemberIdleStrategies {
         return strategy(wakeups.archive(), Wakeups.LONG_SLEEP_NS, new AfterArchive(archive));
     }
 
-    Supplier<IdleStrategy> of(final ConsensusModule.Context module) {
-        return strategy(wakeups.consensus(), consensusSleepNs, new AfterConsensus(module));
+    Supplier<IdleStrategy> of(final ConsensusModule.Context module, final RelayLink relay) {
+        final AfterCycle after = new AfterConsensus(module);
+        return strategy(
+                wakeups.consensus(), consensusSleepNs, workCount -> after.run(workCount + relay.takeWorkCount()));
     }
 
     Supplier<IdleStrategy> of(final StowageService service) {

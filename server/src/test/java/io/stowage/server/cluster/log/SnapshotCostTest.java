@@ -27,6 +27,18 @@ class SnapshotCostTest {
         assertThat(cost.isDue(HOUR, 2 * MIB, 0, 0)).isFalse();
     }
 
+    @Test
+    void shouldCountTheRequestsOfBatches() {
+        snapshot(10, 1);
+        for (int i = 0; i < 2_048; i++) {
+            cost.onBatch(64, 1_024);
+        }
+        assertThat(cost.isDue(HOUR, 2 * MIB, 0, 0)).isTrue();
+
+        snapshot(10, 1);
+        assertThat(cost.isDue(HOUR, 2 * MIB, 0, 0)).isFalse();
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "small state, 40, 2, 1, 0, 2400",

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class QueryWindowTest {
+class RequestWindowTest {
     @Test
     void shouldHoldOnlySessionsWithAWaitingQueryOnceTheWindowIsFull() {
-        final QueryWindow window = new QueryWindow();
-        for (int position = 1; position <= QueryWindow.SIZE; position++) {
+        final RequestWindow window = new RequestWindow(RequestWindow.QUERIES);
+        for (int position = 1; position <= RequestWindow.QUERIES; position++) {
             assertThat(window.admits(1, 0)).isTrue();
             window.onLogged(1, position);
         }
