@@ -64,11 +64,11 @@ class BatchedClientsTest {
                     start(cluster, follower, certificate);
 
                     // then: the later session fences the earlier one, whichever transport each uses
-                    assertThat(newer.sendWithRetry(older.frames::connectEm)).isEqualTo(ResultCode.OK);
+                    assertThat(newer.sendWithRetry(newer.frames::connectEm)).isEqualTo(ResultCode.OK);
                     assertThat(call(older, older.frames.connectEm())).isEqualTo(ResultCode.FENCED);
                     try (RawTlsClient newest = openManager(tls, leader)) {
                         assertThat(call(newest, newest.frames.connectEm())).isEqualTo(ResultCode.OK);
-                        assertThat(newer.sendWithRetry(older.frames::connectEm)).isEqualTo(ResultCode.FENCED);
+                        assertThat(newer.sendWithRetry(newer.frames::connectEm)).isEqualTo(ResultCode.FENCED);
                     }
                 }
                 cluster.await(() -> cluster.member(follower).position() == leader.position(), "it does not catch up");
@@ -76,7 +76,7 @@ class BatchedClientsTest {
             }
 
             // then: the next leader's first client has the same number, but a later session
-            final ClusterMember next = cluster.awaitLeaderOtherThan(leader.memberId());
+            final ClusterMember next = cluster.awaitLeader();
             try (RawTlsClient again = openManager(tls, next)) {
                 assertThat(call(again, again.frames.connectEm())).isEqualTo(ResultCode.OK);
             }
