@@ -118,7 +118,9 @@ public final class ClusterCommands {
                 safety.allowSharedNodes();
             }
             config.value(setting, value);
-            limits.rebuild(chunks);
+            if (SpaceLimits.dependOn(setting)) {
+                limits.rebuild(chunks);
+            }
             candidates.invalidate();
             replies.send(command, ResultCode.OK);
         }

@@ -30,7 +30,10 @@ final class CriticalNodes {
     /** The level below nodes, used when segments may share a node. */
     static final int CHUNKS = TopologyOrder.NODE - 1;
 
-    private static final int SLOT_BITS = 6;
+    private static final int SLOT_BITS = 8;
+
+    /** The entries that a kind may use. With only one, two kinds that collide would scan the pool for every request. */
+    private static final int WAYS = 8;
 
     /** The number of cache entries, each for one kind of request. */
     private static final int KINDS = 1 << SLOT_BITS;
@@ -62,6 +65,7 @@ final class CriticalNodes {
     private int separationLevel;
     private long kind;
     private int at;
+    private int replacedWay;
     private int poolTier;
 
     CriticalNodes(final Tables tables, final CandidateIndex index) {
@@ -88,7 +92,20 @@ final class CriticalNodes {
                 + (newRequest.protects() ? 8 : 0)
                 + (level - CHUNKS);
         kind = newRequest.segmentBytes() * MIXER + rest;
-        at = (int) ((kind * MIXER) >>> (Long.SIZE - SLOT_BITS)) * STRIDE;
+        at = cacheEntry();
+    }
+
+    /** Returns the offset of this kind's entry, or else of an unused one, or else of the next to be replaced. */
+    private int cacheEntry() {
+        final int first = (int) ((kind * MIXER) >>> (Long.SIZE - SLOT_BITS));
+        for (int way = 0; way < WAYS; way++) {
+            final int entry = (first + way) % KINDS * STRIDE;
+            if (cache[entry + KIND] == kind || cache[entry + KIND] == 0) {
+                return entry;
+            }
+        }
+        replacedWay = (replacedWay + 1) % WAYS;
+        return (first + replacedWay) % KINDS * STRIDE;
     }
 
     /**

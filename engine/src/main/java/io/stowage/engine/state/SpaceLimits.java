@@ -72,6 +72,19 @@ public final class SpaceLimits {
         buffer.putLong(offset + LEAST, Math.min(thick, thin));
     }
 
+    /** Returns whether {@link #capacityChanged} reads a setting, so that a change of it needs a {@link #rebuild}. */
+    public static boolean dependOn(final Setting setting) {
+        return switch (setting) {
+            case HEADROOM_NEW_PPM,
+                    HEADROOM_PROTECT_PPM,
+                    THIN_WATERMARK_PPM,
+                    OVERSUBSCRIPTION_PPM,
+                    PRIORITIZED_SHARE_PPM,
+                    HIGH_WATER_PPM -> true;
+            default -> false;
+        };
+    }
+
     private void put(final int offset, final long capacity, final long ppm) {
         buffer.putLong(offset, ConfigTable.share(capacity, ppm));
     }
