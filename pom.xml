@@ -106,8 +106,8 @@
     <stowage.jvm.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.util.zip=ALL-UNNAMED --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</stowage.jvm.flags>
     <!-- Options of the test JVMs. The optimising compiler costs a short run more than it saves. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
-    <!-- Huge pages save page faults, and a larger metaspace saves full collections while classes load. Only Linux knows the former. -->
-    <tests.memory>-Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.memory>
+    <!-- A larger metaspace saves full collections while classes load. -->
+    <tests.memory>-Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=256m</tests.memory>
     <tests.flags>${tests.memory} ${tests.compiler}</tests.flags>
     <!-- A module whose tests mostly start and wait runs several side by side. -->
     <tests.forks>1</tests.forks>
