@@ -42,8 +42,7 @@ public final class BenchMain implements Runnable {
      * @return 0 on success, 1 on failure and 2 for a usage error.
      */
     public static int run(final PrintWriter out, final PrintWriter err, final String... args) {
-        return new CommandLine(new BenchMain())
-                .setCaseInsensitiveEnumValuesAllowed(true)
+        return commandLine()
                 .setOut(out)
                 .setErr(err)
                 .setExecutionExceptionHandler((exception, line, parsed) -> {
@@ -58,6 +57,13 @@ public final class BenchMain implements Runnable {
                     return line.getCommandSpec().exitCodeOnInvalidInput();
                 })
                 .execute(args);
+    }
+
+    static CommandLine commandLine() {
+        // Otherwise the value of '--member-option -Dname=value' is taken for the option -D.
+        return new CommandLine(new BenchMain())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setAllowOptionsAsOptionParameters(true);
     }
 
     @Override

@@ -4,10 +4,12 @@ import io.stowage.bench.micro.MicroBenchmarks;
 import io.stowage.bench.micro.MicroOptions;
 import io.stowage.bench.micro.MicroReport;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code bench micro}: runs the JMH benchmarks of the engine and the codecs. */
 @Command(
@@ -31,9 +33,14 @@ final class MicroCommand extends BenchmarkCommand<MicroReport> {
     @Option(names = "--iterations", description = "Measured seconds in each JVM (default: 5); as many warm up.")
     private @Nullable Integer iterations;
 
+    @Parameters(
+            paramLabel = "JMH_OPTION",
+            description = "After '--': JMH's own options, such as '-prof stack'. They override those above.")
+    private List<String> jmhArguments = new ArrayList<>();
+
     @Override
     MicroReport measure(final PrintStream progress) {
-        return MicroBenchmarks.run(options(), progress);
+        return MicroBenchmarks.run(options(), jmhArguments, progress);
     }
 
     private MicroOptions options() {

@@ -55,7 +55,9 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
     @Option(names = "--seconds", description = "Measured time of each row (default: 8).")
     private @Nullable Integer seconds;
 
-    @Option(names = "--freezes", description = "Leaders to freeze (default: 3).")
+    @Option(
+            names = {"--freezes", "--rounds"},
+            description = "Leaders to freeze, kill or hand over in each such row (default: 3).")
     private @Nullable Integer freezes;
 
     @Option(

@@ -92,6 +92,16 @@ public final class EtcdCluster implements Members, AutoCloseable {
             put(first).join();
         }
         final int leader = awaitLeader();
+        final long outageNs = kill(leader);
+        start(leader);
+        awaitLeader();
+        return outageNs;
+    }
+
+    /** Kills the leader, and returns the nanoseconds until another member has taken a write. */
+    public long kill(final int leader) {
+        // No connection has to be opened during the outage for the first attempts.
+        IntStream.range(0, members).forEach(member -> put(member).join());
         final long killedNs = System.nanoTime();
         Processes.kill(List.of(process(leader)));
         // A follower forwards a write to the dead leader and loses it, so writes are repeated as for Stowage.
@@ -101,8 +111,6 @@ public final class EtcdCluster implements Members, AutoCloseable {
                     .thenApply(isWritten -> isWritten && writtenNs.complete(System.nanoTime()));
             pause(killedNs);
         }
-        start(leader);
-        awaitLeader();
         return writtenNs.join() - killedNs;
     }
 

@@ -87,6 +87,18 @@ public final class Frames {
         return length(Grants.encodeReserve(reserve, extents, segmentBytes));
     }
 
+    /** Encodes the same reservation in any space class. */
+    public int reserve(
+            final MutableDirectBuffer buffer,
+            final int em,
+            final int spaceClass,
+            final int extents,
+            final long segmentBytes) {
+        identity.writeTo(reserve.wrap(buffer, 1), next(), em, 1);
+        reserve.item(spaceClass).extents(extents).segmentBytes(segmentBytes).replicas((short) Grants.REPLICAS);
+        return length(reserve.encodedLength());
+    }
+
     /**
      * Removes the oldest {@code extents} extents from {@code grants}, encodes a request to free them for extent manager
      * {@code em}, and returns the frame length. Creates no garbage.

@@ -10,12 +10,9 @@ import io.stowage.bench.load.DurableReport;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.ClusterFiles;
-import io.stowage.bench.placement.figure.Timing;
-import io.stowage.bench.placement.own.EngineTimingMain;
+import io.stowage.bench.placement.own.EnginePlacement;
 import io.stowage.bench.placement.own.RequestShape;
 import io.stowage.bench.placement.peer.JavaProgram;
-import io.stowage.bench.placement.peer.Peers;
-import io.stowage.bench.placement.peer.TimedPolicy;
 import io.stowage.bench.recover.RecoverBenchmark;
 import io.stowage.server.IdleStrategyKind;
 import java.io.PrintStream;
@@ -26,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Produces the README's comparison table from parts of the placement, durable load and recovery benchmarks. */
 public final class HeadlineBenchmark {
@@ -50,27 +48,24 @@ public final class HeadlineBenchmark {
     /** The scale of a run. */
     public enum Size {
         /** A full measurement. */
-        FULL(10_000, 20_000, 5, 1_000, 36, 3),
+        FULL(10_000, "-f 3 -wi 5 -w 1s -i 5 -r 1s", 1_000, 36, 3),
         /** A smoke test. */
-        QUICK(100, 640, 3, 100, 1, 1);
+        QUICK(1_000, "-f 1 -wi 1 -w 100ms -i 1 -r 100ms", 100, 1, 1);
 
         private final int choiceChunks;
-        private final int decisions;
-        private final int batches;
+        private final String jmhOptions;
         private final int durableChunks;
         private final int durableSeconds;
         private final int rebuilds;
 
         Size(
                 final int choiceChunks,
-                final int decisions,
-                final int batches,
+                final String jmhOptions,
                 final int durableChunks,
                 final int durableSeconds,
                 final int rebuilds) {
             this.choiceChunks = choiceChunks;
-            this.decisions = decisions;
-            this.batches = batches;
+            this.jmhOptions = jmhOptions;
             this.durableChunks = durableChunks;
             this.durableSeconds = durableSeconds;
             this.rebuilds = rebuilds;
@@ -125,42 +120,53 @@ public final class HeadlineBenchmark {
                 Numbers.format("ns to choose 3 replicas among %,d chunks", size.choiceChunks),
                 0,
                 new LinkedHashMap<>());
-        final JavaProgram ours = new JavaProgram(
-                System.getProperty("java.class.path"),
-                ForkArguments.compiler(),
-                List.of(EngineTimingMain.class.getName()));
-        time(ours.policy(RequestShape.SINGLE), files, row);
-        time(ours.policy(RequestShape.BATCHED), files, row);
-        for (final TimedPolicy peer : policies()) {
-            try {
-                time(peer, files, row);
-            } catch (final BenchException e) {
-                notes.add(peer.name() + " is left out: " + e.getMessage());
-            }
+        final JavaProgram ours = jmh(
+                System.getProperty("java.class.path"), ForkArguments.compiler(), EnginePlacement.class.getSimpleName());
+        time(ours, RequestShape.SINGLE, files, row);
+        time(ours, RequestShape.BATCHED, files, row);
+        try {
+            timePeers(jmh(peers.get(), List.of(), "PeerPlacement"), files, row);
+        } catch (final BenchException e) {
+            notes.add("the peers are left out: " + e.getMessage());
         }
         return row;
     }
 
-    private List<TimedPolicy> policies() {
-        try {
-            final JavaProgram program = Peers.program(peers.get());
-            return POLICIES.stream()
-                    .map(policy -> program.policy(policy, "time"))
-                    .toList();
-        } catch (final BenchException e) {
-            notes.add("the peers are left out: " + e.getMessage());
-            return List.of();
+    private void timePeers(final JavaProgram jmh, final ClusterFiles files, final Row row) {
+        for (final String policy : POLICIES) {
+            try {
+                time(jmh, policy, files, row);
+            } catch (final BenchException e) {
+                notes.add(policy + " is left out: " + e.getMessage());
+            }
         }
     }
 
-    private void time(final TimedPolicy contestant, final ClusterFiles files, final Row row) {
-        progress.println("bench: timing " + contestant.name());
-        final Timing timing = contestant.time(files, 0, size.decisions, size.batches);
-        if (timing.failures() > 0) {
-            throw new BenchException(
-                    contestant.name() + " refused " + timing.failures() + " of " + timing.decisions() + " decisions");
-        }
-        add(row, contestant.name(), timing.cpuNsPerDecision());
+    /** Returns JMH's own main class. Its forks inherit the heap and the collector, which are the same for all systems. */
+    private JavaProgram jmh(final String classPath, final List<String> jvmOptions, final String benchmark) {
+        final String command = "org.openjdk.jmh.Main " + benchmark + " -bm avgt -tu ns -foe true " + size.jmhOptions;
+        return new JavaProgram(classPath, jvmOptions, List.of(command.split(" ", -1)));
+    }
+
+    private void time(final JavaProgram jmh, final String policy, final ClusterFiles files, final Row row) {
+        progress.println("bench: timing " + policy);
+        final Path results = files.table().resolveSibling(policy + ".json");
+        progress.println(jmh.run(List.of(
+                "-p",
+                "cluster=" + files.table(),
+                "-p",
+                "policy=" + policy,
+                "-rf",
+                "json",
+                "-rff",
+                results.toString())));
+        add(
+                row,
+                policy,
+                new JsonMapper()
+                        .readTree(results)
+                        .requiredAt("/0/primaryMetric/score")
+                        .asDouble());
     }
 
     private static Row durable(final DurableReport report) {

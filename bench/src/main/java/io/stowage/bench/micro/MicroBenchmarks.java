@@ -1,7 +1,6 @@
 package io.stowage.bench.micro;
 
 import io.stowage.bench.harness.BenchException;
-import io.stowage.bench.harness.ForkArguments;
 import io.stowage.bench.output.Machine;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -9,9 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
@@ -20,15 +17,11 @@ import org.openjdk.jmh.runner.NoBenchmarksException;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
-import org.openjdk.jmh.runner.options.Options;
-import org.openjdk.jmh.runner.options.OptionsBuilder;
-import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Runs the benchmarks of this package under JMH, always with the allocation profiler. */
 public final class MicroBenchmarks {
-    private static final String CHUNKS = "chunks";
-    private static final String SIZES = "sizes";
+    static final String CHUNKS = "chunks";
     /** JMH's name for the bytes allocated per operation. */
     public static final String GARBAGE = "gc.alloc.rate.norm";
 
@@ -42,11 +35,14 @@ public final class MicroBenchmarks {
      *
      * @throws BenchException if none matches or one fails.
      */
-    public static MicroReport run(final MicroOptions options, final PrintStream progress) {
+    public static MicroReport run(
+            final MicroOptions defaults, final List<String> jmhArguments, final PrintStream progress) {
         final Machine machine = Machine.now();
-        final List<MicroResult> results = results(measure(options, progress));
+        final JmhArguments given = JmhArguments.parse(jmhArguments);
+        final MicroOptions options = given.over(defaults);
+        final List<MicroResult> results = results(measure(options, given, progress));
         final boolean garbageFree = results.stream().noneMatch(MicroResult::makesGarbage);
-        return new MicroReport(results, garbageFree, ForkArguments.ofThisVm(), options, machine);
+        return new MicroReport(results, garbageFree, given.jvmArguments(), options, machine);
     }
 
     /**
@@ -55,12 +51,17 @@ public final class MicroBenchmarks {
      * @throws BenchException if no benchmark matches or one fails.
      */
     public static Collection<RunResult> measure(final MicroOptions options, final PrintStream progress) {
+        return measure(options, JmhArguments.parse(List.of()), progress);
+    }
+
+    private static Collection<RunResult> measure(
+            final MicroOptions options, final JmhArguments given, final PrintStream progress) {
         if (options.sharesMachine()) {
             System.setProperty(IGNORE_LOCK, "true");
         }
         try {
             return new Runner(
-                            jmhOptions(options, ForkArguments.ofThisVm()),
+                            given.complete(options),
                             OutputFormatFactory.createFormatInstance(progress, VerboseMode.NORMAL))
                     .run();
         } catch (final NoBenchmarksException e) {
@@ -68,24 +69,6 @@ public final class MicroBenchmarks {
         } catch (final RunnerException e) {
             throw new BenchException("the benchmarks did not run: " + e.getMessage(), e);
         }
-    }
-
-    private static Options jmhOptions(final MicroOptions options, final List<String> jvmArguments) {
-        final TimeValue time = TimeValue.milliseconds(options.iterationMillis());
-        return new OptionsBuilder()
-                .include(options.include())
-                .param(CHUNKS, options.chunks().stream().map(String::valueOf).toArray(String[]::new))
-                .param(SIZES, options.chunks().stream().map(String::valueOf).collect(Collectors.joining("x")))
-                .forks(options.forks())
-                .warmupIterations(options.iterations())
-                .warmupTime(time)
-                .measurementIterations(options.iterations())
-                .measurementTime(time)
-                .jvmArgs(jvmArguments.toArray(String[]::new))
-                .addProfiler(GCProfiler.class)
-                .addProfiler(CpuShareProfiler.class)
-                .shouldFailOnError(true)
-                .build();
     }
 
     private static List<MicroResult> results(final Collection<RunResult> runs) {

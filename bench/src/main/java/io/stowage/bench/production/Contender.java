@@ -39,6 +39,9 @@ interface Contender extends AutoCloseable {
         return pipeline(depth, elapsedNs -> elapsedNs < durationNs, () -> {});
     }
 
+    /** Kills the leader, and returns the nanoseconds until a client that was connected before has written again. */
+    long killLeader();
+
     @Override
     void close();
 }

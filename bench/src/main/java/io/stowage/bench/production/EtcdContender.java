@@ -150,6 +150,11 @@ final class EtcdContender implements Contender {
     }
 
     @Override
+    public long killLeader() {
+        return cluster.kill(cluster.leader());
+    }
+
+    @Override
     public void close() {
         CloseHelper.closeAll(this::stopKeepAlives, cluster);
     }

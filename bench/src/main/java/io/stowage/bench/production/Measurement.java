@@ -3,6 +3,7 @@ package io.stowage.bench.production;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.Processes;
 import io.stowage.bench.load.Sample;
+import io.stowage.bench.output.Numbers;
 import io.stowage.bench.production.ProductionOptions.Part;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -27,11 +29,13 @@ final class Measurement {
     private final long warmUpNs;
     private final long durationNs;
     private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+    private final int leaderChanges;
     private long readyNs;
 
     Measurement(final Contender system, final ProductionOptions options, final Consumer<String> progress) {
         this.system = system;
         this.progress = progress;
+        leaderChanges = options.freezes();
         warmUpNs = TimeUnit.SECONDS.toNanos(options.warmUpSeconds());
         durationNs = TimeUnit.SECONDS.toNanos(options.seconds());
     }
@@ -85,6 +89,12 @@ final class Measurement {
             idle(Figure.IDLE_CPU, warmUpNs / 3, durationNs);
         }
         figures.putAll(afterLoads.get());
+        if (parts.contains(Part.HANDOVER) && system instanceof StowageContender stowage) {
+            outage(Figure.HAND_OVER_PAUSE, recovery, stowage::handOver);
+        }
+        if (parts.contains(Part.KILL)) {
+            outage(Figure.KILL_OUTAGE, recovery, system::killLeader);
+        }
         if (wasLoaded && parts.contains(Part.RESTART)) {
             restart(Figure.LOADED_RESTART);
         }
@@ -105,12 +115,25 @@ final class Measurement {
             recovery.catchUp(Figure.CATCH_UP, Figure.CATCH_UP_SHARE);
         } else if (part == Part.WIPED) {
             recovery.catchUp(Figure.WIPED_CATCH_UP, Figure.WIPED_SHARE);
+        } else if (part == Part.LOADED_KILL) {
+            outage(Figure.LOADED_KILL_OUTAGE, recovery, recovery::killLeaderUnderLoad);
         } else if (system instanceof StowageContender stowage) {
             if (part == Part.LARGE) {
                 stowage.enlarge();
             }
             recovery.pauses(part == Part.LARGE ? Figure.LARGE_PAUSES : Figure.PAUSES, stowage.cluster.recordingLog());
         }
+    }
+
+    /** Records the median of several leader changes. */
+    private void outage(final Figure figure, final Recovery recovery, final LongSupplier outageNs) {
+        final double[] seconds = new double[leaderChanges];
+        for (int round = 0; round < seconds.length; round++) {
+            seconds[round] = outageNs.getAsLong() / 1e9;
+            progress.accept("seconds without service: " + figure.text(seconds[round]));
+            recovery.restoreMembers();
+        }
+        put(figure, Numbers.median(seconds));
     }
 
     private List<Process> processes() {

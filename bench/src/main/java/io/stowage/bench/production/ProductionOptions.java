@@ -43,12 +43,15 @@ public record ProductionOptions(
         RECONNECT,
         /** Idle CPU in the second minute after a start. */
         SETTLED,
+        HANDOVER,
+        KILL,
         /** The first write after all members were killed under load. */
         CRASH,
         /** The catch-up of a restarted follower under load. */
         FOLLOWER,
         /** The same with an empty data directory. */
         WIPED,
+        LOADED_KILL,
         /** The share of time in snapshot pauses. */
         PAUSES,
         /** The same with 10,000 chunks. */

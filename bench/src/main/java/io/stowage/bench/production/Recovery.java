@@ -54,6 +54,25 @@ record Recovery(Contender system, long warmUpNs, long secondNs, ObjDoubleConsume
         firstGrant(Figure.CRASH_GRANT);
     }
 
+    /** Returns the outage in nanoseconds. The load is connected to the leader, and ends with it. */
+    long killLeaderUnderLoad() {
+        final Load load = new Load();
+        if (load.result.isDone()) {
+            Wait.result(load.result);
+        }
+        final Process leader = system.members().processes().get(system.members().leader());
+        final var _ = leader.onExit().thenRun(() -> load.isOn.set(false));
+        return system.killLeader();
+    }
+
+    /** Starts the members that were killed, and waits until all have caught up. */
+    void restoreMembers() {
+        IntStream.range(0, Contender.MEMBERS)
+                .filter(member -> !system.members().processes().get(member).isAlive())
+                .forEach(system.members()::start);
+        awaitAllMembers();
+    }
+
     /** Restarts all members, and measures the time to a new client's first write. */
     void firstGrant(final Figure figure) {
         Processes.kill(system.members().processes());
@@ -69,6 +88,10 @@ record Recovery(Contender system, long warmUpNs, long secondNs, ObjDoubleConsume
             return repliedNs.isDone();
         });
         figures.accept(figure, (repliedNs.join() - begunNs) / 1e9);
+        awaitAllMembers();
+    }
+
+    private void awaitAllMembers() {
         Wait.until("all members", () -> IntStream.range(0, Contender.MEMBERS).allMatch(system.members()::isCaughtUp));
     }
 

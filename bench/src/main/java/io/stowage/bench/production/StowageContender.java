@@ -6,7 +6,6 @@ import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Grants;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.ReportingManagers;
-import io.stowage.bench.load.Sample;
 import io.stowage.bench.load.SessionCommander;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
@@ -29,6 +28,8 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 final class StowageContender implements Contender {
     /** The setting that blocking clients write. It has no effect while no chunk fails. */
     static final ConfigKey SETTING = ConfigKey.MASS_FAILURE_HOLD_MS;
+
+    private static final int OUTAGE_MANAGER = 1_000;
 
     final LaunchedCluster cluster;
     private CompletableFuture<?> keepAlives = CompletableFuture.completedFuture(null);
@@ -116,20 +117,41 @@ final class StowageContender implements Contender {
         try (BlockingOperator operator = operator()) {
             operator.connectEm(extentManager, 1).outcome().orThrow();
         }
-        final Sample sample = ReservationPipeline.run(manager(extentManager), depth, sendsAtNs, () -> {
-            usedIds = extentManager;
-            onReply.run();
-        });
+        final ReservationPipeline.Result result =
+                ReservationPipeline.run(manager(extentManager), depth, sendsAtNs, () -> {
+                    usedIds = extentManager;
+                    onReply.run();
+                });
         try (BlockingOperator operator = operator()) {
             final long segments = operator.reservations(extentManager).stream()
                     .mapToLong(ReservationRow::segments)
                     .sum();
-            if (segments != sample.commands() * Grants.REPLICAS) {
+            if (segments != result.extents() * Grants.REPLICAS) {
                 throw new BenchException(
-                        sample.commands() + " extents were granted, but " + segments + " segments are reserved");
+                        result.extents() + " extents were granted, but " + segments + " segments are reserved");
             }
         }
-        return sample.commandsPerSecond();
+        return result.requestsPerSecond();
+    }
+
+    @Override
+    public long killLeader() {
+        try (ManagerOutage manager = watchOutage()) {
+            return manager.afterKill(cluster);
+        }
+    }
+
+    /** Asks the leader to hand over, and returns an extent manager's longest wait in nanoseconds. */
+    long handOver() {
+        try (ManagerOutage manager = watchOutage();
+                StowageClient operator =
+                        StowageClient.connect(cluster.session("operator").role(Role.OPERATOR))) {
+            return manager.duringHandOver(operator);
+        }
+    }
+
+    private ManagerOutage watchOutage() {
+        return new ManagerOutage(manager(OUTAGE_MANAGER).incarnation(++incarnation));
     }
 
     @Override

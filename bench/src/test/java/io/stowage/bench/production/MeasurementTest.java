@@ -50,6 +50,8 @@ class MeasurementTest {
                             Figure.LOADED_RESTART,
                             Figure.IDLE_PSS,
                             Figure.CRASH_GRANT,
+                            Figure.KILL_OUTAGE,
+                            Figure.LOADED_KILL_OUTAGE,
                             Figure.CATCH_UP,
                             Figure.WIPED_CATCH_UP)
                     .allMatch(figure -> figure > 0);
@@ -109,6 +111,11 @@ class MeasurementTest {
 
         @Override
         public double pipeline(final int depth, final LongPredicate sendsAtNs, final Runnable onReply) {
+            return 0;
+        }
+
+        @Override
+        public long killLeader() {
             return 0;
         }
 

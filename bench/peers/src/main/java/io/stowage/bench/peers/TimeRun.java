@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class TimeRun {
     static final int REPLICA_COUNT = 3;
 
-    private static final long SEGMENT_BYTES = 256L << 20;
+    static final long SEGMENT_BYTES = 256L << 20;
     private static final long NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final int WARM_UP_DECISIONS = 20_000;
     private static final int FEWEST_DECISIONS = 3;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * recompilation adds garbage only to some batches.
  */
 final class EngineTiming {
-    private static final double USED_SHARE = 0.4;
+    static final double USED_SHARE = 0.4;
     /** The fraction of the free space that may be reserved before reservations are dropped. */
     private static final double DRIFT_SHARE = 0.02;
 

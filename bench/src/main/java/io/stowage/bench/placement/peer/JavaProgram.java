@@ -66,9 +66,14 @@ public record JavaProgram(String classPath, List<String> options, List<String> m
         return new PeerProcess(command(arguments), errors);
     }
 
+    /** Runs the main class to completion in a child JVM, and returns its output. */
+    public String run(final List<String> arguments) {
+        return Child.run(SECONDS, command(arguments));
+    }
+
     /** Runs the main class to completion in a child JVM, and parses its JSON output as {@code type}. */
     <T> T run(final Class<T> type, final List<String> arguments) {
-        return figures(Child.run(SECONDS, command(arguments)), type);
+        return figures(run(arguments), type);
     }
 
     private List<String> command(final List<String> arguments) {
