@@ -49,6 +49,7 @@ final class Handshake {
     private int schemaVersion;
     private int leaderMember = -1;
     private String leaderEndpoint = "";
+    private String detail = "";
     private int maxCommandLength = Integer.MAX_VALUE;
     private @Nullable StowageException refusal;
 
@@ -95,6 +96,11 @@ final class Handshake {
         return leaderEndpoint;
     }
 
+    /** Returns the detail of the last session event. */
+    String detail() {
+        return detail;
+    }
+
     /** Returns a copy of the nonce of the last challenge received. */
     byte[] nonce() {
         return nonce.clone();
@@ -136,9 +142,13 @@ final class Handshake {
 
     /** Encodes the response to the last challenge received, and returns its length. */
     int encodeChallengeResponse() {
+        return encodeChallengeResponse(context.secret());
+    }
+
+    int encodeChallengeResponse(final byte[] provedSecret) {
         challengeResponse.wrapAndApplyHeader(buffer, 0, messageHeader);
         identity.writeTo(challengeResponse.header(), correlationId);
-        secret = context.secret();
+        secret = provedSecret;
         final byte[] proof = secret.length == 0
                 ? new byte[SessionProof.LENGTH]
                 : SessionProof.compute(secret, nonce, sessionId, identity.role().value(), identity.sender());
@@ -193,8 +203,8 @@ final class Handshake {
         final long opened = sessionEvent.sessionId();
         final long longest = sessionEvent.maxCommandLength();
         leaderMember = sessionEvent.leaderMember();
+        detail = sessionEvent.detail();
         if (result != ResultCode.OK) {
-            final String detail = sessionEvent.detail();
             leaderEndpoint = result == ResultCode.NOT_LEADER ? detail : "";
             final String text = detail.isEmpty() ? ResultText.of(result, reason, 0, 0) : detail;
             refusal = new StowageException("the server refused the session: " + text, result, reason);

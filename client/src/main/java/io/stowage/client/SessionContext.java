@@ -43,6 +43,9 @@ public final class SessionContext implements AutoCloseable {
     @Nullable
     InProcessServer inProcessServer;
 
+    /** The standby connections, while a {@link SessionLink} holds them. */
+    Standbys standbys = Standbys.NONE;
+
     private @Nullable Aeron aeron;
     private @Nullable OwnedAeronClient ownedAeron;
     private @Nullable String aeronDirectoryName;

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * An Aeron session stays OPEN during a leader change. Other sessions are lost, and replaced without delay if a {@link SuccessorSearch} has found the new leader.
+ * A new leader that announces itself to the {@link Standbys} ends the backoff.
  */
 final class SessionLink implements AutoCloseable {
     /** Receives session lifecycle events from {@link SessionLink#poll}. */
@@ -69,6 +70,7 @@ final class SessionLink implements AutoCloseable {
     private long attemptBeganNs;
     private long notBeforeNs;
     private long delayNs;
+    private int seenLeaderChanges;
 
     /**
      * Creates a link that starts connecting at its first poll.
@@ -190,6 +192,7 @@ final class SessionLink implements AutoCloseable {
             }
             closeSession();
             CloseHelper.close(successor);
+            releaseStandbys();
             context.close();
         }
     }
@@ -201,9 +204,12 @@ final class SessionLink implements AutoCloseable {
             onOpen(next);
             return 1;
         }
-        if (context.nanoClock().nanoTime() - notBeforeNs < 0) {
+        context.standbys.poll(context);
+        final int leaderChanges = context.standbys.leaderChanges();
+        if (leaderChanges == seenLeaderChanges && context.nanoClock().nanoTime() - notBeforeNs < 0) {
             return context.pollAeron();
         }
+        seenLeaderChanges = leaderChanges;
         attemptBeganNs = context.nanoClock().nanoTime();
         final long timeoutNs = context.connectTimeoutNs();
         final Deadline attemptDeadline = deadline == null
@@ -211,6 +217,7 @@ final class SessionLink implements AutoCloseable {
                 : Deadline.after(context, timeoutNs).orEarlier(deadline);
         try {
             context.renewAeron();
+            acquireStandbys();
             connect = new AsyncConnect(context, identity, false, attemptDeadline);
             state = State.CONNECTING;
         } catch (final StowageException refused) {
@@ -256,6 +263,7 @@ final class SessionLink implements AutoCloseable {
         session = opened;
         state = State.OPEN;
         failure = null;
+        seenLeaderChanges = context.standbys.leaderChanges();
         delayNs = context.reconnectDelayNs();
         listener.onOpen(opened);
     }
@@ -298,6 +306,7 @@ final class SessionLink implements AutoCloseable {
         }
         if (isFinal) {
             state = State.REFUSED;
+            releaseStandbys();
         } else {
             backOff(delayNs);
             delayNs = Math.min(delayNs * 2, context.maxReconnectDelayNs());
@@ -320,6 +329,21 @@ final class SessionLink implements AutoCloseable {
         state = State.BACKING_OFF;
         final long jitterNs = pauseNs == 0 ? 0 : ThreadLocalRandom.current().nextLong(pauseNs / 2 + 1);
         notBeforeNs = context.nanoClock().nanoTime() + pauseNs - jitterNs;
+    }
+
+    private void acquireStandbys() {
+        if (context.standbys == Standbys.NONE
+                && context.inProcessServer == null
+                && ServerChannel.isTls(context.channel())) {
+            context.standbys = context.tls().acquireStandbys(context);
+        }
+    }
+
+    private void releaseStandbys() {
+        if (context.standbys != Standbys.NONE) {
+            context.tls().releaseStandbys(context);
+            context.standbys = Standbys.NONE;
+        }
     }
 
     private void closeSession() {

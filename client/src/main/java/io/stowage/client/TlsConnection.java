@@ -109,6 +109,14 @@ final class TlsConnection {
             return consuming.isEmpty() && isReplyDue() && socket.awaitInput(timeoutMs);
         }
 
+        TlsConnection connection() {
+            return TlsConnection.this;
+        }
+
+        boolean hasBegunHandshake() {
+            return socket.hasBegunHandshake();
+        }
+
         boolean isSecure() {
             return socket.isSecure();
         }

@@ -1,9 +1,12 @@
 package io.stowage.client;
 
+import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Framing;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -13,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the connections for {@code tls:} channels. The server's certificate must match the host name in the channel.
- * The PEM files are read again for new connections, so certificates can be rotated without a restart.
+ * The PEM files are read again for new connections, so certificates can be rotated without a restart. While they are unchanged, a new connection resumes an earlier TLS session.
  *
  * <p>Chunks that use the same connector share one connection to a server; every other session has its own. The
- * connector is thread-safe and needs no closing: a connection closes with its last session.
+ * connector is thread-safe and needs no closing: a connection closes with its last client.
  */
 public final class TlsConnector {
     private static final long READ_LIMIT_MS = 2_000;
@@ -24,11 +27,15 @@ public final class TlsConnector {
 
     private final TlsFiles files;
     private final Map<InetSocketAddress, TlsConnection> shared = new HashMap<>();
+    private final Map<String, SharedStandbys> standbysOfChunks = new HashMap<>();
     private volatile SSLContext context;
+    private volatile byte @Nullable [] digest;
     private final Object readerLock = new Object();
     private @Nullable Thread reader;
     private long readNs;
     private @Nullable InetSocketAddress lastServing;
+
+    private record SharedStandbys(Standbys standbys, int users) {}
 
     /**
      * Creates a connector and validates its files by reading them.
@@ -38,6 +45,7 @@ public final class TlsConnector {
      */
     public TlsConnector(final TlsFiles files) {
         this.files = files;
+        digest = files.digest();
         context = files.read();
         readNs = System.nanoTime();
     }
@@ -63,6 +71,40 @@ public final class TlsConnector {
         return connection.addStream();
     }
 
+    /** Returns a client's standby connections, which chunks with the same channel share. The client must release them. */
+    synchronized Standbys acquireStandbys(final SessionContext client) {
+        final List<InetSocketAddress> members = EndpointChannel.TLS.parse(client.channel());
+        if (members.size() == 1) {
+            return Standbys.NONE;
+        }
+        if (client.role() != Role.CHUNK) {
+            return new Standbys(members, client.nanoClock());
+        }
+        final SharedStandbys before = standbysOfChunks.get(client.channel());
+        final SharedStandbys after = before == null
+                ? new SharedStandbys(new Standbys(members, client.nanoClock()), 1)
+                : new SharedStandbys(before.standbys, before.users + 1);
+        standbysOfChunks.put(client.channel(), after);
+        return after.standbys;
+    }
+
+    void releaseStandbys(final SessionContext client) {
+        // Close outside this connector's lock, which the standbys take after their own.
+        if (client.role() != Role.CHUNK || removeUser(client.channel())) {
+            client.standbys.close();
+        }
+    }
+
+    /** Returns whether that was the last chunk with this channel. */
+    private synchronized boolean removeUser(final String channel) {
+        final SharedStandbys before = standbysOfChunks.remove(channel);
+        if (before == null || before.users == 1) {
+            return true;
+        }
+        standbysOfChunks.put(channel, new SharedStandbys(before.standbys, before.users - 1));
+        return false;
+    }
+
     /** Returns the endpoint that accepted the last session, which should be tried first, or null. */
     synchronized @Nullable InetSocketAddress lastServing() {
         return lastServing;
@@ -79,7 +121,12 @@ public final class TlsConnector {
                 .name("stowage-tls-files")
                 .start(() -> {
                     try {
-                        context = files.read();
+                        // The context holds the session tickets, so it is replaced only after a change.
+                        final byte[] current = files.digest();
+                        if (current == null || !Arrays.equals(current, digest)) {
+                            context = files.read();
+                            digest = current;
+                        }
                     } catch (final StowageException halfReplaced) {
                         // Keep the previous certificates. If they are no longer valid, the handshake reports that.
                     }

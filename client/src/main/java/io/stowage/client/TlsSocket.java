@@ -66,6 +66,11 @@ final class TlsSocket implements AutoCloseable {
         return channel.isConnected();
     }
 
+    /** Returns whether TCP has connected at some time. */
+    boolean hasBegunHandshake() {
+        return engine != null;
+    }
+
     /** Returns whether the TLS handshake has completed, which authenticates the server. */
     boolean isSecure() {
         return isSecure;

@@ -5,10 +5,13 @@ import io.aeron.logbuffer.Header;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameReader;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionCloseEncoder;
+import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.SessionKeepAliveDecoder;
 import io.stowage.codecs.SessionKeepAliveEncoder;
+import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableRingBuffer;
@@ -33,6 +36,9 @@ final class TlsTransport implements Transport {
     /** Longer for chunks, so that a short pause of the leader does not cost a TLS handshake for every node. */
     private static final long CHUNK_SEARCH_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(750);
 
+    /** The delay once another member has announced itself. It is not zero, because that member may have been deposed. */
+    private static final long ANNOUNCED_SEARCH_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     /**
      * The response timeout for a cluster member. It is shorter than that for a single server, because another member
      * may have taken over.
@@ -52,6 +58,7 @@ final class TlsTransport implements Transport {
     private final SessionContext context;
     private final CommandIdentity identity;
     private final TlsConnection.Stream stream;
+    private final InetSocketAddress name;
     private final String endpoint;
     private final SuccessorSearch search;
     private final long sessionId;
@@ -78,11 +85,13 @@ final class TlsTransport implements Transport {
             final SessionContext context,
             final CommandIdentity identity,
             final TlsConnection.Stream stream,
+            final InetSocketAddress name,
             final String endpoint,
             final Handshake handshake) {
         this.context = context;
         this.identity = identity;
         this.stream = stream;
+        this.name = name;
         this.endpoint = endpoint;
         sessionId = handshake.sessionId();
         leaderMember = handshake.leaderMember();
@@ -133,8 +142,16 @@ final class TlsTransport implements Transport {
     }
 
     private boolean onFrame(final MutableDirectBuffer frame, final int offset, final int length, final int position) {
-        if (reader.wrap(frame, offset, length) && reader.templateId() == SessionKeepAliveDecoder.TEMPLATE_ID) {
+        final int templateId = reader.wrap(frame, offset, length) ? reader.templateId() : 0;
+        if (templateId == SessionKeepAliveDecoder.TEMPLATE_ID) {
             return true;
+        }
+        if (templateId == SessionEventDecoder.TEMPLATE_ID
+                && new SessionEventDecoder()
+                                .wrapAndApplyHeader(frame, offset, reader.header())
+                                .result()
+                        == ResultCode.NOT_LEADER) {
+            context.standbys.onDeposed(name);
         }
         if (isHolding) {
             return false;
@@ -171,8 +188,8 @@ final class TlsTransport implements Transport {
             probedNs = nowNs;
         } else if (hasProbed) {
             final long timeoutNs = leaderMember < 0 ? SERVER_TIMEOUT_NS : MEMBER_TIMEOUT_NS;
-            final long searchDelayNs = identity.role() == Role.CHUNK ? CHUNK_SEARCH_DELAY_NS : SEARCH_DELAY_NS;
-            if (leaderMember >= 0 && nowNs - probedNs >= searchDelayNs && search.poll(nowNs)) {
+            context.standbys.poll(context);
+            if (leaderMember >= 0 && nowNs - probedNs >= searchDelayNs() && search.poll(nowNs)) {
                 // No abort: the other chunks on this connection would abandon the sessions that they are opening.
                 stream.discardUnsentOnClose();
                 isReplaced = true;
@@ -180,6 +197,16 @@ final class TlsTransport implements Transport {
                 stream.abort("it has been unresponsive for " + TimeUnit.NANOSECONDS.toSeconds(timeoutNs) + " s");
             }
         }
+        if (!hasProbed) {
+            context.standbys.maintain(context, identity);
+        }
+    }
+
+    private long searchDelayNs() {
+        if (context.standbys.hasLeaderOtherThan(name)) {
+            return ANNOUNCED_SEARCH_DELAY_NS;
+        }
+        return identity.role() == Role.CHUNK ? CHUNK_SEARCH_DELAY_NS : SEARCH_DELAY_NS;
     }
 
     private boolean isReplyLate(final long nowNs) {

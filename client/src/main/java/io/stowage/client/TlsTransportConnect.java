@@ -4,6 +4,7 @@ import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Framing;
 import io.stowage.codecs.wire.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * an attempt fails or has taken half a second, and slow attempts continue in parallel. A redirect to the leader is
  * followed immediately, but only if the channel lists that leader: the client never connects to an address that it was
  * not configured with.
+ *
+ * <p>A member with a standby connection is tried as soon as it announces itself, on that connection.
  */
 final class TlsTransportConnect implements TransportConnect {
     private static final long HEAD_START_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -40,6 +43,9 @@ final class TlsTransportConnect implements TransportConnect {
     /** The delay before a follower is asked again, on the same connection. Half of it adds to the mean failover time,
      * so it grows only when the members take longer than a failover, as in a replay. */
     private static final long FOLLOWER_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(40);
+
+    /** After this long without an announcement, followers are asked too. That finds broken connections and a lost majority. */
+    private static final long ANNOUNCEMENT_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long DEAD_NS = TimeUnit.SECONDS.toNanos(4);
 
@@ -63,10 +69,12 @@ final class TlsTransportConnect implements TransportConnect {
         private long receiveCountAtRequest;
         private long requestedNs;
         private boolean wasSecureAtRequest;
+        private boolean wasLeadingAtRequest;
         private boolean isRefusedByFollower;
         private long notBeforeNs;
         private boolean shouldRetry = true;
         private boolean hasFollowerReplied;
+        private boolean wasLeading;
         private boolean isCertificateFailure;
         private @Nullable String failure;
 
@@ -77,6 +85,15 @@ final class TlsTransportConnect implements TransportConnect {
 
         /** Advances this attempt, and returns whether its session is now open. */
         boolean poll(final long nowNs) {
+            final boolean isLeading = context.standbys.isLeading(name);
+            if (isLeading && !wasLeading) {
+                shouldRetry = true;
+                notBeforeNs = begunNs;
+            }
+            wasLeading = isLeading;
+            if (awaitsAnnouncement(nowNs)) {
+                return false;
+            }
             // Failed members may have returned while the first attempt at another one hangs.
             final boolean isOverdue = nowNs - notBeforeNs >= DEAD_NS
                     && attempts.stream().anyMatch(other -> other.failure == null && other.stream != null);
@@ -110,6 +127,11 @@ final class TlsTransportConnect implements TransportConnect {
             return received == Handshake.Received.OPEN;
         }
 
+        private boolean awaitsAnnouncement(final long nowNs) {
+            final long waitNs = Math.min(ANNOUNCEMENT_WAIT_NS, context.connectTimeoutNs() / 2);
+            return stream == null && nowNs - begunNs < waitNs && context.standbys.isKnownFollower(name);
+        }
+
         private boolean onFrame(final MutableDirectBuffer frame, final int offset, final int length, final int at) {
             received = handshake.onFrame(frame, offset, length);
             return true;
@@ -130,7 +152,8 @@ final class TlsTransportConnect implements TransportConnect {
             }
             try {
                 target = found.getAddress();
-                stream = context.tls().open(name, found, identity.role() == Role.CHUNK);
+                final TlsConnection.Stream joined = context.standbys.join(name);
+                stream = joined != null ? joined : context.tls().open(name, found, identity.role() == Role.CHUNK);
                 request(stream, nowNs);
             } catch (final IOException unreachable) {
                 giveUp(String.valueOf(unreachable.getMessage()), false, nowNs);
@@ -142,6 +165,7 @@ final class TlsTransportConnect implements TransportConnect {
             receiveCountAtRequest = open.receiveCount();
             requestedNs = nowNs;
             wasSecureAtRequest = open.isSecure();
+            wasLeadingAtRequest = wasLeading;
             unsentLength = handshake.encodeConnectRequest(0, "");
         }
 
@@ -178,6 +202,8 @@ final class TlsTransportConnect implements TransportConnect {
                     leader.contains(":") ? "it is a follower of " + leader + "; list all members" : noLeader,
                     true,
                     nowNs);
+            // An announcement overtakes a refusal that was sent before it, because they are on different streams.
+            wasLeading &= wasLeadingAtRequest;
             if (named.isPresent() && identity.role() == Role.CHUNK) {
                 notBeforeNs = nowNs + 2 * CHUNK_PAUSE_NS;
             }
@@ -202,18 +228,20 @@ final class TlsTransportConnect implements TransportConnect {
             }
             // Once a follower has replied, keep retrying all members: any of them may be about to become the leader.
             shouldRetry = isFollower;
-            final boolean isElecting = attempts.stream().anyMatch(other -> other.failure != null && other.shouldRetry);
+            final boolean isElecting = attempts.stream()
+                    .anyMatch(other -> (other.failure != null && other.shouldRetry) || other.awaitsAnnouncement(nowNs));
             attempts.forEach(other -> other.shouldRetry |= isElecting);
             if (attempts.stream().noneMatch(other -> other.isDueAt(nowNs))) {
                 attempts.stream()
-                        .filter(other -> other.failure == null && other.stream == null)
+                        .filter(other ->
+                                other.failure == null && other.stream == null && !other.awaitsAnnouncement(nowNs))
                         .findFirst()
                         .ifPresent(other -> other.notBeforeNs = begunNs);
             }
         }
 
         private boolean isDueAt(final long nowNs) {
-            return failure == null && stream == null && nowNs - notBeforeNs >= 0;
+            return failure == null && stream == null && nowNs - notBeforeNs >= 0 && !awaitsAnnouncement(nowNs);
         }
 
         /**
@@ -253,8 +281,10 @@ final class TlsTransportConnect implements TransportConnect {
             attempts.add(name.equals(last) ? 0 : attempts.size(), new Attempt(name));
         }
         begunNs = context.nanoClock().nanoTime();
-        for (int i = 0; i < attempts.size(); i++) {
-            attempts.get(i).notBeforeNs = begunNs + i * HEAD_START_NS;
+        long startNs = begunNs;
+        for (final Attempt attempt : attempts) {
+            attempt.notBeforeNs = startNs;
+            startNs += attempt.awaitsAnnouncement(begunNs) ? 0 : HEAD_START_NS;
         }
     }
 
@@ -284,6 +314,7 @@ final class TlsTransportConnect implements TransportConnect {
     }
 
     private @Nullable Transport step(final long nowNs) {
+        context.standbys.poll(context);
         boolean canStillSucceed = false;
         // Connected attempts go first. Otherwise each chunk of a node could begin a TLS handshake, and abandon it at
         // once.
@@ -295,8 +326,12 @@ final class TlsTransportConnect implements TransportConnect {
                 attempt.stream = null;
                 attempts.forEach(Attempt::close);
                 context.tls().lastServing(attempt.name);
+                context.standbys.onSession(
+                        attempt.name,
+                        identity.role(),
+                        attempt.handshake.detail().equals(Framing.STANDBY));
                 state = ConnectState.DONE;
-                return new TlsTransport(context, identity, stream, attempt.text, attempt.handshake);
+                return new TlsTransport(context, identity, stream, attempt.name, attempt.text, attempt.handshake);
             }
             canStillSucceed |= attempt.stream != null || attempt.shouldRetry;
         }

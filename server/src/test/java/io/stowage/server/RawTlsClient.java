@@ -49,7 +49,18 @@ public final class RawTlsClient implements AutoCloseable {
      */
     public SessionEventDecoder open(final UUID cluster, final Role role, final int sender, final byte[] secret)
             throws IOException {
-        send(frames.as(cluster, role, sender).connect(Protocol.VERSION, 0, ""));
+        return request("", cluster, role, sender, secret);
+    }
+
+    /** Requests a standby connection, and returns the event that accepts or refuses it. */
+    public SessionEventDecoder standBy(final UUID cluster, final Role role, final byte[] secret) throws IOException {
+        return request("standby", cluster, role, 1, secret);
+    }
+
+    private SessionEventDecoder request(
+            final String responseChannel, final UUID cluster, final Role role, final int sender, final byte[] secret)
+            throws IOException {
+        send(frames.as(cluster, role, sender).connect(Protocol.VERSION, 0, responseChannel));
         DirectBuffer reply = next();
         if (templateOf(reply) == ChallengeDecoder.TEMPLATE_ID) {
             final ChallengeDecoder challenge =

@@ -26,6 +26,15 @@ public final class Framing {
     /** A second ALPN name, which is never selected. Chunks offer it, so that other clients' handshakes can go first. */
     public static final String CHUNK_HINT = "stowage-chunk";
 
+    /**
+     * The response channel of a connect request for a standby connection. It is also the detail of the session events
+     * with which a leader offers such connections, and a follower accepts one.
+     */
+    public static final String STANDBY = "standby";
+
+    /** The detail of the session event with which a member announces on a standby connection that it leads. */
+    public static final String LEADER = "leader";
+
     /** The length of the framing header in bytes, without any stream header. */
     public static final int HEADER_LENGTH = 6;
 

@@ -43,6 +43,11 @@ public final class Caller {
         return connections.admit(this, client.share(sender), isHttps ? client : null);
     }
 
+    /** Marks the connection as a standby connection, or returns false if the connection limit is reached. */
+    public boolean admitStandby() {
+        return connections.admitStandby(this);
+    }
+
     public void certificate(final ClientIdentity identity) {
         certificate = identity;
     }

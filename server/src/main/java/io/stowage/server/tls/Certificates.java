@@ -48,7 +48,7 @@ final class Certificates implements AutoCloseable {
 
     /** One value, so that no thread sees a new certificate's properties while handshakes still use the old one. */
     private record Loaded(
-            SSLContext context, Instant expiry, @Nullable Instant caExpiry, CertificateNames names) {}
+            SSLContext context, Instant expiry, @Nullable Instant caExpiry, CertificateNames names, long loadedNs) {}
 
     /**
      * Loads the TLS files and starts to watch them.
@@ -97,6 +97,11 @@ final class Certificates implements AutoCloseable {
         return loaded.names;
     }
 
+    /** Returns the {@link System#nanoTime} at which the files in use were loaded. */
+    long loadedNs() {
+        return loaded.loadedNs;
+    }
+
     boolean hasReloadFailed() {
         return watch.hasFailed();
     }
@@ -137,7 +142,7 @@ final class Certificates implements AutoCloseable {
         // Read last: if the files change meanwhile, a renewal is reported late, but never before it is in use.
         final SSLContext context = files.read();
         context.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
-        return new Loaded(context, expiry, caExpiry, CertificateNames.of(chain.getFirst()));
+        return new Loaded(context, expiry, caExpiry, CertificateNames.of(chain.getFirst()), System.nanoTime());
     }
 
     /**

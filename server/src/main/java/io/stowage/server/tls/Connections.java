@@ -8,6 +8,7 @@ import io.stowage.server.session.Share;
 import io.stowage.server.session.ShareIndex;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,9 @@ public final class Connections {
     /** In the order of their last HTTPS request, or else of their authentication. */
     private final Map<Caller, Admitted> authenticated = new LinkedHashMap<>();
 
+    /** Authenticated connections that have had no session. They use only the capacity that the others leave. */
+    private final LinkedHashSet<Caller> standbys = new LinkedHashSet<>();
+
     private final ShareIndex<Admitted> shares = new ShareIndex<>(authenticated.values(), Admitted::share);
     private List<Admitted> revoked = List.of();
     private long sweptNs = System.nanoTime();
@@ -54,7 +58,7 @@ public final class Connections {
     }
 
     int size() {
-        return unauthenticated.size() + authenticated.size();
+        return unauthenticated.size() + authenticated.size() + standbys.size();
     }
 
     Caller register(final Channel channel, final long nowNs) {
@@ -104,10 +108,12 @@ public final class Connections {
      */
     public boolean admit(final Caller caller, final Share share, final @Nullable AuthenticatedClient https) {
         shares.update(authenticated.get(caller), false);
-        if (!unauthenticated.containsKey(caller) && authenticated.remove(caller) == null) {
+        if (!unauthenticated.containsKey(caller) && !standbys.remove(caller) && authenticated.remove(caller) == null) {
             return false;
         }
-        if (authenticated.size() >= maxConnections) {
+        if (isFull() && !standbys.isEmpty()) {
+            close(standbys.getLast());
+        } else if (isFull()) {
             final Admitted victim = shares.victimFor(share, https != null);
             if (victim == null) {
                 return false;
@@ -118,6 +124,26 @@ public final class Connections {
         authenticated.put(caller, new Admitted(caller, share, https));
         shares.update(authenticated.get(caller), true);
         return true;
+    }
+
+    /** Counts a connection as a standby connection, or returns false if the table is full. It evicts no other. */
+    public boolean admitStandby(final Caller caller) {
+        if (!isFull() && unauthenticated.remove(caller) != null) {
+            standbys.add(caller);
+        }
+        return standbys.contains(caller) || authenticated.containsKey(caller);
+    }
+
+    private boolean isFull() {
+        return authenticated.size() + standbys.size() >= maxConnections;
+    }
+
+    /** Closes the standby connections that were accepted before the given time. */
+    void closeStandbys(final long beforeNs) {
+        standbys.stream()
+                .filter(each -> each.acceptedNs() - beforeNs < 0)
+                .toList()
+                .forEach(this::close);
     }
 
     /** Closes the unauthenticated connections that were accepted before the given time. */
@@ -141,6 +167,7 @@ public final class Connections {
     }
 
     void closeAll() {
+        List.copyOf(standbys).forEach(this::close);
         List.copyOf(unauthenticated.keySet()).forEach(this::close);
         List.copyOf(authenticated.keySet()).forEach(this::close);
     }
@@ -151,6 +178,7 @@ public final class Connections {
     }
 
     private void unregister(final Caller caller) {
+        standbys.remove(caller);
         unauthenticated.remove(caller);
         shares.update(authenticated.remove(caller), false);
     }

@@ -199,11 +199,11 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             }
             return true;
         }
-        if (!host.hasLedSince(session.beganNs)) {
+        if (!session.isStandby && !host.hasLedSince(session.beganNs)) {
             end(session, ClientRelay.LEADERSHIP_LOST);
             return true;
         }
-        if (!session.isOpen()) {
+        if (!session.isStandby && !session.isOpen()) {
             return false;
         }
         session.lastReceivedNs = server.nowNs();
@@ -212,10 +212,13 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             case SessionCloseDecoder.TEMPLATE_ID -> forget(session);
             case ChallengeResponseDecoder.TEMPLATE_ID -> {}
             default -> {
-                if (length <= session.maxFrameLength) {
+                if (session.isStandby) {
+                    end(session, NO_SESSION);
+                } else if (length <= session.maxFrameLength) {
                     return forward(session, upstream, offset, length);
+                } else {
+                    end(session, tooLong(session.maxFrameLength));
                 }
-                end(session, tooLong(session.maxFrameLength));
             }
         }
         return true;
@@ -278,14 +281,15 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         handshakes.sendSessionEvent(this, session, why);
         forget(session);
         // Close the connection with its last session, so that a client that only sends notices too.
-        isClosing |= sessions.isEmpty() && session.isOpen();
+        isClosing |= sessions.isEmpty() && (session.isOpen() || session.isStandingBy());
     }
 
     void endSessions(final Refusal why) {
         new ArrayList<>(sessions.values()).forEach(session -> end(session, why));
     }
 
-    private void forget(final TlsClientSession session) {
+    /** Removes a session without notifying the client. */
+    void forget(final TlsClientSession session) {
         if (sessions.remove(session.stream, session)) {
             guard.cancel();
             pendingHandshakes -= session.isOpen() ? 0 : 1;
@@ -384,6 +388,10 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
                     session.client == null ? null : settings.access().check(session.client);
             if (invalid != null) {
                 end(session, invalid);
+            } else if (session.isStandingBy()) {
+                if (nowNs - session.lastReceivedNs > StandbyStreams.TIMEOUT_NS) {
+                    end(session, refusalOf(EndReason.TIMED_OUT));
+                }
             } else if (session.upstream == null && nowNs - session.lastReceivedNs > settings.handshakeTimeoutNs()) {
                 end(session, refusalOf(EndReason.HANDSHAKE_TIMEOUT));
             } else if (nowNs - session.lastReceivedNs > settings.sessionTimeoutNs()

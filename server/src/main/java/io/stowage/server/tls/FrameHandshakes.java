@@ -4,6 +4,7 @@ import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Framing;
 import io.stowage.codecs.wire.SessionProof;
 import io.stowage.server.door.Caller;
 import io.stowage.server.door.DoorHost;
@@ -30,6 +31,8 @@ final class FrameHandshakes {
             ResultCode.BUSY,
             Reason.TOO_MANY_SESSIONS,
             "this connection has " + MAX_PENDING_HANDSHAKES + " handshakes under way; connect again");
+    private static final Refusal TABLE_FULL =
+            new Refusal(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, "tls.max-connections are open");
 
     private final DoorHost host;
     private final FrameServer server;
@@ -64,13 +67,14 @@ final class FrameHandshakes {
         final Caller caller = connection.caller();
         final boolean isCertified = caller.certified().contains(claim.role());
         final TlsClientSession session = new TlsClientSession(connection, stream, ++lastId, claim, server.nowNs());
+        session.isStandby = request.responseChannel().equals(Framing.STANDBY);
         connection.begin(session);
         Refusal refusal = admission.onTlsRequest(claim, isCertified || isLocal(caller));
         if (refusal == null && connection.pendingHandshakes() > MAX_PENDING_HANDSHAKES) {
             refusal = TOO_MANY;
         }
-        if (refusal == null && host.isLeading()) {
-            // A follower's revocations may be outdated, and a refusal is final.
+        if (refusal == null && (session.isStandby || host.isLeading())) {
+            // A follower's revocations may be outdated, and the refusal of a session is final.
             refusal = isCertified
                     ? checkCertificate(caller.certificate(), claim)
                     : settings.access().refusalOfCertificate(caller.certificate());
@@ -123,7 +127,7 @@ final class FrameHandshakes {
         settings.refusals().note(session.claim, connection.caller().address().getHostAddress(), refusal);
         if (refusal != null) {
             connection.end(session, refusal);
-        } else if (!host.isLeading()) {
+        } else if (!session.isStandby && !host.isLeading()) {
             redirectToLeader(session);
         } else {
             session.client = settings.access()
@@ -132,9 +136,11 @@ final class FrameHandshakes {
                             identity,
                             session.claim.role(),
                             connection.caller().address().getHostAddress());
-            if (!connection.caller().admit(session.client, session.claim.sender(), false)) {
-                connection.close(
-                        new Refusal(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, "tls.max-connections are open"));
+            final boolean isAdmitted = session.isStandby
+                    ? connection.caller().admitStandby()
+                    : connection.caller().admit(session.client, session.claim.sender(), false);
+            if (!isAdmitted) {
+                connection.close(TABLE_FULL);
                 return;
             }
             connection.markAuthenticated();
@@ -160,10 +166,12 @@ final class FrameHandshakes {
      */
     void sendSessionEvent(
             final FrameConnection connection, final @Nullable TlsClientSession session, final @Nullable Refusal why) {
+        final int leader = host.leaderMember();
+        final String offer = leader < 0 ? "" : Framing.STANDBY;
         final SessionEventFrame event = new SessionEventFrame(
                 host.clusterId().getMostSignificantBits(),
                 host.clusterId().getLeastSignificantBits(),
-                host.leaderMember(),
+                leader,
                 session == null ? 0 : session.maxFrameLength);
         final DirectBuffer frame = event.encode(
                 session == null ? 0 : session.claim.correlationId(),
@@ -172,7 +180,7 @@ final class FrameHandshakes {
                 why == null ? ResultCode.OK : why.result(),
                 why == null ? Reason.NONE : why.reason(),
                 why != null && (session == null || session.isOpen()) ? BooleanType.TRUE : BooleanType.FALSE,
-                why == null ? "" : why.detail());
+                why == null ? offer : why.detail());
         connection.send(session == null ? 0 : session.stream, frame, 0, event.length());
     }
 }

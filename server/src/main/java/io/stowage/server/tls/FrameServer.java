@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameServer {
     private final DoorHost host;
     private final FrameHandshakes handshakes;
+    private final StandbyStreams standbys;
     private final @Nullable TlsChunkSessions chunks;
     private final Set<FrameConnection> all = new LinkedHashSet<>();
     private final List<RelayedSession> relayed = new ArrayList<>();
@@ -38,6 +39,7 @@ final class FrameServer {
         this.host = host;
         this.link = link;
         this.handshakes = new FrameHandshakes(host, this);
+        this.standbys = new StandbyStreams(handshakes);
         this.chunks = route == null
                 ? null
                 : new TlsChunkSessions(route, host.context().config().limits().chunks());
@@ -58,9 +60,12 @@ final class FrameServer {
         return nowNs;
     }
 
-    /** Returns whether any authenticated session exists, to which the server may send events at any time. */
+    /** Returns whether any authenticated session or standby stream exists, to which the server may send events at any time. */
     boolean hasSessions() {
-        return !relayed.isEmpty() || (relay != null && relay.hasSessions()) || (chunks != null && !chunks.isEmpty());
+        return !standbys.isEmpty()
+                || !relayed.isEmpty()
+                || (relay != null && relay.hasSessions())
+                || (chunks != null && !chunks.isEmpty());
     }
 
     /**
@@ -73,18 +78,18 @@ final class FrameServer {
 
     /** Starts to connect an authenticated session to the engine. The result opens or ends the session. */
     void connect(final TlsClientSession session) {
+        if (session.isStandby) {
+            session.upstream = standbys.add(session);
+            prepareFor(session.claim.role());
+            return;
+        }
         if (session.claim.role() == Role.CHUNK && chunks != null) {
             session.upstream = chunks.add(session);
             return;
         }
-        if (link != null && link.isEnabled() && RelayedClient.isBatched(session.claim.role())) {
-            if (relay == null) {
-                relay = new ClientRelay(
-                        link,
-                        host.context().maxCommandBytes(),
-                        host.context().sessions().responseTermBufferLength());
-            }
-            session.upstream = new BatchedSession(session, host, relay);
+        final ClientRelay batches = relayFor(session.claim.role());
+        if (batches != null) {
+            session.upstream = new BatchedSession(session, host, batches);
             return;
         }
         try {
@@ -94,6 +99,29 @@ final class FrameServer {
         } catch (final StowageException refused) {
             session.connection.end(session, RelayedSession.refusalOf(refused));
         }
+    }
+
+    /** Does the work for a role's first session now, instead of during a failover. */
+    private void prepareFor(final Role role) {
+        if (role == Role.CHUNK && chunks != null) {
+            chunks.expectSessions();
+        } else {
+            relayFor(role);
+        }
+    }
+
+    /** Returns the relay, which is created on first use, or null if the role's requests are not batched. */
+    private @Nullable ClientRelay relayFor(final Role role) {
+        if (link == null || !link.isEnabled() || !RelayedClient.isBatched(role)) {
+            return null;
+        }
+        if (relay == null) {
+            relay = new ClientRelay(
+                    link,
+                    host.context().maxCommandBytes(),
+                    host.context().sessions().responseTermBufferLength());
+        }
+        return relay;
     }
 
     /** Schedules a connection for the next poll, because it has output to send or frames to retry. */
@@ -109,6 +137,9 @@ final class FrameServer {
             endAll(ClientRelay.LEADERSHIP_LOST);
         }
         wasLeading = isLeading;
+        if (isLeading) {
+            standbys.announce();
+        }
         work += chunks == null ? 0 : chunks.poll();
         isAwaiting = false;
         for (int i = relayed.size() - 1; i >= 0; i--) {

@@ -101,6 +101,11 @@ final class TlsChunkSessions implements MessageHandler {
         return row;
     }
 
+    /** Makes a member open its session to the log as soon as it leads. Asking whether it serves registers the demand. */
+    void expectSessions() {
+        host.isServing();
+    }
+
     int poll() {
         int work = 0;
         for (; !waiting.isEmpty() && host.isServing(); work++) {

@@ -29,6 +29,9 @@ final class TlsClientSession {
     /** When the session began. It is valid only while the host has been the leader continuously since then. */
     final long beganNs = System.nanoTime();
 
+    /** Whether the client only wants to learn when this member leads. Such a session never opens. */
+    boolean isStandby;
+
     /** The nonce of the outstanding challenge, or null. */
     byte @Nullable [] nonce;
 
@@ -56,6 +59,11 @@ final class TlsClientSession {
         this.id = id;
         this.claim = claim;
         this.lastReceivedNs = nowNs;
+    }
+
+    /** Returns whether this is a standby request that was accepted. */
+    boolean isStandingBy() {
+        return isStandby && upstream != null;
     }
 
     boolean isOpen() {

@@ -380,6 +380,8 @@ public final class TlsListener implements AutoCloseable {
         // Allow one handshake timeout for TLS, and one for authentication.
         connections.closeUnauthenticated(nowNs - 2 * host.context().sessions().handshakeTimeoutNs());
         connections.closeRevoked(host.context().sessions().access(), nowNs);
+        // A client whose CA was removed must not get a session at the next failover.
+        connections.closeStandbys(certificates.loadedNs());
         // Netty retries every second while a connection waits, so an older failure holds up nobody.
         if (nowNs - acceptFailedNs > TimeUnit.SECONDS.toNanos(3)) {
             hasAcceptFailed = false;

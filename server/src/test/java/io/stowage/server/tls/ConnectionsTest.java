@@ -92,6 +92,23 @@ class ConnectionsTest {
         assertThat(connections.makeSpace(MINUTE_NS)).isTrue();
     }
 
+    @Test
+    void shouldGiveStandbyConnectionsOnlyUnusedCapacity() {
+        final Caller working = open(client(Role.CHUNK), 1, false);
+        final List<Caller> standbys =
+                IntStream.range(1, LIMIT).mapToObj(_ -> accept()).toList();
+        assertThat(standbys).allMatch(Caller::admitStandby);
+        assertThat(accept().admitStandby()).isFalse();
+
+        // A session on a standby connection needs no second place.
+        assertThat(standbys.getLast().admit(client(Role.CHUNK), 2, false)).isTrue();
+        assertThat(openOf(standbys)).isEqualTo(LIMIT - 1);
+
+        assertThat(openOf(leak(client(Role.EXTENT_MANAGER), 1, false))).isEqualTo(LIMIT - 2);
+        assertThat(openOf(standbys)).isEqualTo(1);
+        assertThat(openOf(List.of(working, standbys.getLast()))).isEqualTo(2);
+    }
+
     private AuthenticatedClient client(final Role role) {
         return access.clients().add(ClientIdentity.NONE, role, "");
     }

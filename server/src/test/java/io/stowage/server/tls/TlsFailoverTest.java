@@ -12,14 +12,7 @@ import io.stowage.client.TlsFiles;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.Role;
-import io.stowage.codecs.wire.Protocol;
-import io.stowage.engine.Limits;
 import io.stowage.faults.Authority;
-import io.stowage.server.StandaloneServer;
-import io.stowage.server.config.Key;
-import io.stowage.server.datagram.DatagramHost;
-import io.stowage.server.datagram.DatagramLink;
-import io.stowage.server.door.DoorHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,16 +20,11 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,8 +47,8 @@ class TlsFailoverTest {
             throws IOException {
         final Authority authority = new Authority(directory);
         final Authority.Issued certificate = authority.server();
-        try (Member leader = new Member(0, certificate);
-                Member follower = new Member(1, certificate)) {
+        try (ScriptedMember leader = new ScriptedMember(0, certificate);
+                ScriptedMember follower = new ScriptedMember(1, certificate)) {
             // given: each chunk awaits the reply to its registration
             final TlsConnector node = new TlsConnector(new TlsFiles(authority.ca(), null, null));
             for (int i = 0; i < CHUNKS; i++) {
@@ -108,7 +96,7 @@ class TlsFailoverTest {
     @ValueSource(booleans = {false, true})
     void shouldDeferOnlyChunksWhileStarting(final boolean isElected, @TempDir final Path directory) throws IOException {
         final Authority authority = new Authority(directory);
-        try (Member member = new Member(1, authority.server())) {
+        try (ScriptedMember member = new ScriptedMember(1, authority.server())) {
             // given
             member.isStarting = true;
             final TlsConnector node = new TlsConnector(new TlsFiles(authority.ca(), null, null));
@@ -148,7 +136,7 @@ class TlsFailoverTest {
     @Test
     void shouldNotConnectToOtherMembersOnceTheLeaderHasReplied(@TempDir final Path directory) throws IOException {
         final Authority authority = new Authority(directory);
-        try (Member leader = new Member(0, authority.server());
+        try (ScriptedMember leader = new ScriptedMember(0, authority.server());
                 ServerSocketChannel other = ServerSocketChannel.open()) {
             other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .configureBlocking(false);
@@ -180,7 +168,7 @@ class TlsFailoverTest {
     @Test
     void shouldKeepReadingFromANodeWhileTheEngineIsPaused(@TempDir final Path directory) throws IOException {
         final Authority authority = new Authority(directory);
-        try (Member leader = new Member(0, authority.server())) {
+        try (ScriptedMember leader = new ScriptedMember(0, authority.server())) {
             // given: a keepalive waits in a queue that is full
             final TlsConnector node = new TlsConnector(new TlsFiles(authority.ca(), null, null));
             final Runnable addChunk = () -> chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
@@ -228,101 +216,6 @@ class TlsFailoverTest {
             assertThat(System.nanoTime() - begunNs).as("errors: %s", errors).isLessThan(TimeUnit.SECONDS.toNanos(45));
             advance(0);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-        }
-    }
-
-    private static final class Member implements DoorHost.Leadership, DatagramHost, AutoCloseable {
-        /** Holding this lock stops the listener's thread. */
-        final ReentrantLock freeze = new ReentrantLock();
-
-        final AtomicInteger sessions = new AtomicInteger();
-        final AtomicInteger refusals = new AtomicInteger();
-        final DatagramLink link = new DatagramLink(Limits.small());
-        final TlsListener listener;
-        final int id;
-        volatile boolean isLeading;
-        volatile boolean isStarting;
-
-        Member(final int id, final Authority.Issued certificate) {
-            this.id = id;
-            isLeading = id == 0;
-            final StandaloneServer.Context ctx = new StandaloneServer.Context()
-                    .directory(Objects.requireNonNull(certificate.key().getParent()));
-            ctx.config()
-                    .set(Key.TLS_CERTIFICATE, certificate.certificate().toString())
-                    .set(Key.TLS_KEY, certificate.key().toString());
-            ctx.sessions()
-                    .sessionTimeoutNs(TimeUnit.MINUTES.toNanos(5))
-                    .handshakeTimeoutNs(TimeUnit.MINUTES.toNanos(1));
-            listener = TlsListener.open(
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                    new DoorHost(
-                            ctx,
-                            new UUID(1, 2),
-                            Protocol.IPC_CHANNEL,
-                            this,
-                            new DoorHost.ChunkWay(link, this),
-                            LangUtil::rethrowUnchecked),
-                    null);
-        }
-
-        @Override
-        public boolean isStarting() {
-            return isStarting;
-        }
-
-        @Override
-        public boolean isLeading() {
-            freeze.lock();
-            try {
-                return isLeading;
-            } finally {
-                freeze.unlock();
-            }
-        }
-
-        @Override
-        public int leaderMember() {
-            return isLeading ? id : -1;
-        }
-
-        @Override
-        public String doorOf(final int member, final int ownPort) {
-            refusals.incrementAndGet();
-            return "";
-        }
-
-        @Override
-        public int member() {
-            return id;
-        }
-
-        @Override
-        public int maxCommandLength() {
-            return 1 << 10;
-        }
-
-        @Override
-        public boolean isServing() {
-            return isLeading;
-        }
-
-        @Override
-        public long newSessionId() {
-            return sessions.incrementAndGet();
-        }
-
-        @Override
-        public long position() {
-            return 0;
-        }
-
-        @Override
-        public void close() {
-            if (freeze.isHeldByCurrentThread()) {
-                freeze.unlock();
-            }
-            listener.close();
         }
     }
 }
