@@ -389,9 +389,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             if (invalid != null) {
                 end(session, invalid);
             } else if (session.isStandingBy()) {
-                if (nowNs - session.lastReceivedNs > StandbyStreams.TIMEOUT_NS) {
-                    end(session, refusalOf(EndReason.TIMED_OUT));
-                }
+                checkStandby(session, nowNs);
             } else if (session.upstream == null && nowNs - session.lastReceivedNs > settings.handshakeTimeoutNs()) {
                 end(session, refusalOf(EndReason.HANDSHAKE_TIMEOUT));
             } else if (nowNs - session.lastReceivedNs > settings.sessionTimeoutNs()
@@ -401,6 +399,15 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
         }
         if (sessions.isEmpty() && nowNs - lastSessionNs > settings.sessionTimeoutNs()) {
             close(refusalOf(EndReason.TIMED_OUT));
+        }
+    }
+
+    private void checkStandby(final TlsClientSession session, final long nowNs) {
+        final Refusal invalid = settings.access().refusalOf(session.standbyIdentity);
+        if (invalid != null) {
+            end(session, invalid);
+        } else if (nowNs - session.lastReceivedNs > StandbyStreams.TIMEOUT_NS) {
+            end(session, refusalOf(EndReason.TIMED_OUT));
         }
     }
 

@@ -127,7 +127,10 @@ final class FrameHandshakes {
         settings.refusals().note(session.claim, connection.caller().address().getHostAddress(), refusal);
         if (refusal != null) {
             connection.end(session, refusal);
-        } else if (!session.isStandby && !host.isLeading()) {
+        } else if (session.isStandby) {
+            session.standbyIdentity = identity;
+            connectIfAdmitted(session, connection.caller().admitStandby());
+        } else if (!host.isLeading()) {
             redirectToLeader(session);
         } else {
             session.client = settings.access()
@@ -136,15 +139,16 @@ final class FrameHandshakes {
                             identity,
                             session.claim.role(),
                             connection.caller().address().getHostAddress());
-            final boolean isAdmitted = session.isStandby
-                    ? connection.caller().admitStandby()
-                    : connection.caller().admit(session.client, session.claim.sender(), false);
-            if (!isAdmitted) {
-                connection.close(TABLE_FULL);
-                return;
-            }
-            connection.markAuthenticated();
+            connectIfAdmitted(session, connection.caller().admit(session.client, session.claim.sender(), false));
+        }
+    }
+
+    private void connectIfAdmitted(final TlsClientSession session, final boolean isAdmitted) {
+        if (isAdmitted) {
+            session.connection.markAuthenticated();
             server.connect(session);
+        } else {
+            session.connection.close(TABLE_FULL);
         }
     }
 

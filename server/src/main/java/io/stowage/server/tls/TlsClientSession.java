@@ -2,6 +2,7 @@ package io.stowage.server.tls;
 
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.ClientClaim;
+import io.stowage.server.session.ClientIdentity;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ final class TlsClientSession {
 
     /** Whether the client only wants to learn when this member leads. Such a session never opens. */
     boolean isStandby;
+
+    /** The credentials of an accepted standby request. It has no {@link #client}, because only sessions are listed. */
+    ClientIdentity standbyIdentity = ClientIdentity.NONE;
 
     /** The nonce of the outstanding challenge, or null. */
     byte @Nullable [] nonce;
