@@ -4,6 +4,8 @@ add_library(
   src/tls/client_directory.cpp
   src/tls/connection_pool.cpp
   src/tls/framed_stream.cpp
+  src/tls/standby.cpp
+  src/tls/standbys.cpp
   src/tls/successor_search.cpp
   src/tls/tls_connector.cpp
   src/tls/tls_link.cpp

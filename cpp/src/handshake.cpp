@@ -24,14 +24,15 @@ Handshake::Handshake(const std::vector<std::uint8_t> &secret, Identity &identity
     identity_.lastCorrelationId = std::int64_t{std::random_device{}()} << 16;
 }
 
-std::size_t Handshake::encodeConnectRequest(char *buffer, std::size_t capacity) {
+std::size_t Handshake::encodeConnectRequest(char *buffer, std::size_t capacity, std::string_view responseChannel) {
     codecs::ConnectRequest request;
     request.wrapAndApplyHeader(buffer, 0, capacity).protocolVersion(kProtocolVersion).responseStreamId(0);
     const std::int64_t nextId = identity_.writeTo(request.header());
     askingId_ = askingId_ == 0 ? nextId : askingId_;
     request.header().correlationId(askingId_);
     // A server sends no more than it received. With this text a request is as long as a refusal without words.
-    request.putResponseChannel("datagram", carrier_ == Carrier::Datagrams ? 8 : 0);
+    const std::string_view channel = carrier_ == Carrier::Datagrams ? "datagram" : responseChannel;
+    request.putResponseChannel(channel.data(), static_cast<std::uint32_t>(channel.size()));
     return codecs::MessageHeader::encodedLength() + request.encodedLength();
 }
 

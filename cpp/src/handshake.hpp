@@ -6,6 +6,8 @@
 #include <stowage/chunk_client.hpp>
 #include <stowage_codecs/SessionEvent.h>
 
+#include <string_view>
+
 namespace stowage {
 
 /// The words by which a session is opened: request, challenge, proof, and the server's verdict.
@@ -35,7 +37,7 @@ public:
     [[nodiscard]] bool isChallenged() const { return provingId_ != 0; }
 
     /// Encodes the request for a session. Returns the frame's length.
-    std::size_t encodeConnectRequest(char *buffer, std::size_t capacity);
+    std::size_t encodeConnectRequest(char *buffer, std::size_t capacity, std::string_view responseChannel = "");
 
     /// Encodes the proof for the challenge heard last. Returns the frame's length.
     std::size_t encodeChallengeResponse(char *buffer, std::size_t capacity);

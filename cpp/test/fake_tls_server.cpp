@@ -100,6 +100,8 @@ FakeTlsServer::FakeTlsServer(const Certificate &own, const Certificate *ofClient
     SSL_CTX_use_certificate_chain_file(context_, own.file.c_str());
     SSL_CTX_use_PrivateKey_file(context_, own.keyFile.c_str(), SSL_FILETYPE_PEM);
     SSL_CTX_set_mode(context_, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+    const unsigned char sessionContext = 1;
+    SSL_CTX_set_session_id_context(context_, &sessionContext, 1);
     if (ofClients != nullptr) {
         SSL_CTX_load_verify_locations(context_, ofClients->file.c_str(), nullptr);
         SSL_CTX_set_verify(context_, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
@@ -140,6 +142,7 @@ void FakeTlsServer::cut() {
     }
     socket_ = -1;
     sessions.clear();
+    standbyStreams.clear();
     in_.clear();
     out_.clear();
 }
@@ -206,7 +209,18 @@ void FakeTlsServer::endSession(std::uint32_t stream, const std::string &detail) 
     sendBytes(framed(frame, stream));
 }
 
+void FakeTlsServer::lead() {
+    leader.clear();
+    for (const std::uint32_t stream : standbyStreams) {
+        sendBytes(framed(
+            encoded<codecs::SessionEvent>([](auto &event) { event.result(codecs::ResultCode::OK).putDetail(std::string("leader")); }),
+            stream));
+    }
+    standbyStreams.clear();
+}
+
 void FakeTlsServer::onFrame(std::string frame) {
+    isResumed = SSL_session_reused(ssl_) == 1;
     std::uint32_t stream = 0;
     if (const stowage::Frame first(frame.data(), frame.size()); first.templateId() == codecs::StreamHeader::sbeTemplateId()) {
         stream = first.as<codecs::StreamHeader>().stream();
@@ -229,12 +243,15 @@ void FakeTlsServer::onFrame(std::string frame) {
     const auto answer = [&](auto &reply) { reply.header().correlationId(header.correlationId()); };
     switch (arrived.templateId()) {
         case codecs::ConnectRequest::sbeTemplateId():
-            if (knowsNoLeader || !leader.empty()) {
+            if (supportsStandbys && arrived.as<codecs::ConnectRequest>().getResponseChannelAsString() == "standby") {
+                standbyStreams.insert(stream);
+                verdict(codecs::ResultCode::NOT_LEADER, "standby");
+            } else if (knowsNoLeader || !leader.empty()) {
                 verdict(codecs::ResultCode::NOT_LEADER, leader);
             } else if (isCertificateRevoked) {
                 verdict(codecs::ResultCode::NOT_AUTHORISED, "the certificate is revoked", codecs::Reason::CREDENTIALS_REVOKED);
             } else if (SSL_CTX_get_verify_mode(context_) != SSL_VERIFY_NONE) {
-                verdict(codecs::ResultCode::OK, "");
+                verdict(codecs::ResultCode::OK, supportsStandbys ? "standby" : "");
             } else {
                 respond(encoded<codecs::Challenge>(
                     [&](auto &challenge) { challenge.correlationId(header.correlationId()).sessionId(kSession); }));

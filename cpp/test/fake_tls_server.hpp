@@ -44,6 +44,9 @@ public:
     /// Closes the session on one stream, and leaves the connection open.
     void endSession(std::uint32_t stream, const std::string &detail);
 
+    /// Becomes the leader, and announces that on the standby stream.
+    void lead();
+
     /// Without a word of TLS, as when a process is killed.
     void cut();
 
@@ -51,6 +54,7 @@ public:
     bool answersReports = true;
     bool speaksStowage = true;
     bool speaksOnlyTls12 = false;
+    bool supportsStandbys = false;  ///< False: like a member of release 0.6.
     bool knowsNoLeader = false;
     std::string leader;  ///< Not empty: it follows that one.
     std::vector<std::uint8_t> secret;
@@ -59,6 +63,8 @@ public:
     std::set<std::uint32_t> chunksOutOfScope;
 
     int connections = 0;
+    bool isResumed = false;  ///< Whether the last frame came on a resumed TLS session.
+    std::set<std::uint32_t> standbyStreams;
     std::string offeredProtocols;                     ///< The last client's ALPN list.
     std::map<std::uint32_t, std::uint32_t> sessions;  ///< The sender of each stream that has an open session.
     std::vector<std::string> frames;  ///< All that have arrived.

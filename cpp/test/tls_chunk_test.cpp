@@ -133,6 +133,31 @@ void pauseLeader(Node &node, FakeTlsServer &leader) {
     }
 }
 
+/// A node with three chunks, whose leader has a follower.
+struct NodeOfCluster : Node {
+    NodeOfCluster() {
+        server.supportsStandbys = follower.supportsStandbys = true;
+        follower.leader = server.endpoint();
+        servers.push_back(&follower);
+        context.server += "," + follower.endpoint();
+        addChunks(3);
+    }
+
+    void runFor(std::chrono::seconds duration) {
+        for (const auto end = now + duration; now < end;) {
+            EXPECT_TRUE(keepsAlive());
+        }
+    }
+
+    void awaitStandbyRequest() {
+        runFor(6s);
+        EXPECT_TRUE(await([&] { return !follower.frames.empty(); }));
+        runFor(2s);
+    }
+
+    FakeTlsServer follower{serverCertificate, &authority};
+};
+
 }  // namespace
 
 TEST(TlsChunks, RegisterAndKeepAliveOnOneConnection) {
@@ -226,6 +251,83 @@ TEST(TlsChunks, FailOverTogetherWithRotatedCertificates) {
         EXPECT_TRUE(node.allReport(isKilled ? "session lost" : "another member has taken over"));
         EXPECT_TRUE(node.keepsAlive(50ms));
         EXPECT_EQ(successor.connections, 1);
+    }
+}
+
+TEST(TlsChunks, MoveWithoutBackoffWhenTheNextLeaderAnnouncesItself) {
+    NodeOfCluster node;
+    node.awaitStandbyRequest();
+    node.chunks.pop_front();
+    node.server.cut();
+    EXPECT_TRUE(node.allReport("session lost"));
+
+    node.follower.lead();
+    node.follower.poll();
+
+    pollfd wakeUp{node.chunks[0]->descriptor(), node.chunks[0]->events(), 0};
+    EXPECT_EQ(poll(&wakeUp, 1, 60'000), 1);
+    EXPECT_TRUE(node.keepsAlive(0s));
+    EXPECT_EQ(node.follower.sessions.size(), 2U);
+    EXPECT_EQ(node.follower.connections, 1);
+}
+
+TEST(TlsChunks, LeaveAFrozenLeaderSoonAfterAnAnnouncement) {
+    NodeOfCluster node;
+    node.awaitStandbyRequest();
+    node.step();
+    node.server.reads = false;
+    node.now += 1s;
+    node.step();
+
+    node.follower.lead();
+
+    EXPECT_TRUE(node.keepsAlive(100ms));
+    EXPECT_EQ(node.follower.sessions.size(), 3U);
+    EXPECT_EQ(node.follower.connections, 1);
+}
+
+TEST(TlsChunks, ProbeAStandbyConnectionRarelyAndReplaceADeadOne) {
+    NodeOfCluster node;
+    node.awaitStandbyRequest();
+    node.runFor(70s);
+    EXPECT_EQ(node.follower.frames.size(), 3U);
+    EXPECT_EQ(node.follower.connections, 1);
+
+    node.follower.reads = false;
+    node.runFor(40s);
+    node.follower.reads = true;
+
+    EXPECT_TRUE(node.await([&] { return node.follower.connections > 1; }));
+    EXPECT_EQ(node.chunks[0].messages, "");
+}
+
+TEST(TlsChunks, AskAnOlderFollowerForAStandbyConnectionOnceAMinute) {
+    NodeOfCluster node;
+    node.follower.supportsStandbys = false;
+    node.awaitStandbyRequest();
+    node.runFor(90s);
+    EXPECT_EQ(node.follower.connections, 2);
+    EXPECT_EQ(node.chunks[0].messages, "");
+}
+
+TEST(TlsChunks, OpenNoStandbyConnectionUnderAnOlderLeader) {
+    NodeOfCluster node;
+    node.server.supportsStandbys = false;
+    node.runFor(20s);
+    EXPECT_EQ(node.follower.connections, 0);
+}
+
+TEST(TlsChunks, ResumeTlsSessionsUntilTheFilesChange) {
+    Node node;
+    node.addChunks(1);
+    EXPECT_TRUE(node.keepsAlive());
+    for (const bool isChanged : {false, false, true}) {
+        std::ofstream(node.own.file, std::ios::app) << (isChanged ? "\n" : "");
+        node.chunks[0].messages.clear();
+        node.server.cut();
+        EXPECT_TRUE(node.allReport("session lost"));
+        EXPECT_TRUE(node.keepsAlive());
+        EXPECT_EQ(node.server.isResumed, !isChanged);
     }
 }
 

@@ -236,6 +236,7 @@ public:
     [[nodiscard]] std::uint32_t chunk() const;
 
     /// Of the socket, to wait until something arrives; -1: none is open. Another one after each reconnect.
+    /// During a failover, it may be an epoll descriptor that becomes readable when the next leader announces itself.
     [[nodiscard]] int descriptor() const;
 
     /// The events to wait for on the descriptor: POLLIN, and over TLS also POLLOUT while output is pending. Chunks that share a

@@ -40,6 +40,7 @@ public:
     int poll(Time now);
 
     /// Of the socket, to wait for; -1: none is open. Another one after each reconnect.
+    /// During a failover, it may be an epoll descriptor that becomes readable when the next leader announces itself.
     [[nodiscard]] int descriptor() const;
 
     /// What to wait for there: POLLIN, and POLLOUT while something cannot be written.

@@ -1,11 +1,14 @@
 #ifndef STOWAGE_TLS_CONNECTION_POOL_HPP
 #define STOWAGE_TLS_CONNECTION_POOL_HPP
 
+#include "../sha256.hpp"
 #include "tls_link.hpp"
 
 #include <stowage/tls.hpp>
 
 namespace stowage {
+
+class Standbys;
 
 /// A certificate, key or secrets file cannot be used. Trying another member would not help.
 struct UnusableFile : BrokenStream {
@@ -20,6 +23,9 @@ public:
 
     /// Adds a stream to the connection with that address. If there is none, reads the files and connects. Throws BrokenStream.
     std::unique_ptr<TlsLink> open(const Endpoint &member, const SocketAddress &address);
+
+    /// Returns the standby connections for a list of servers. They close with the last session that holds them.
+    std::shared_ptr<Standbys> standbysFor(const std::string &servers);
 
     /// Whether a session is open with that member.
     [[nodiscard]] bool isServedBy(const Endpoint &member) const;
@@ -37,13 +43,16 @@ private:
         std::weak_ptr<TlsConnection> connection;
     };
 
-    [[nodiscard]] TlsCredentials readCredentials() const;
+    TlsCredentials &readCredentials();
 
     const TlsFiles files_;
     const codecs::Role::Value role_;
     const unsigned jitterSeed_;
     mutable std::mutex mutex_;
     std::vector<Entry> entries_;
+    std::map<std::string, std::weak_ptr<Standbys>> standbys_;
+    std::unique_ptr<TlsCredentials> credentials_;
+    std::optional<Sha256::Digest> filesDigest_;
 };
 
 }  // namespace stowage

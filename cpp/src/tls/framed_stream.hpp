@@ -30,7 +30,7 @@ public:
     /// While so many bytes wait to be written, no further frame is taken.
     static constexpr std::size_t kMaxUnsent = 256 << 10;
 
-    FramedStream(const TlsCredentials &credentials, const std::string &host, const SocketAddress &address)
+    FramedStream(TlsCredentials &credentials, const std::string &host, const SocketAddress &address)
         : stream_(credentials, host, address) {}
 
     TlsStream &stream() { return stream_; }

@@ -133,6 +133,11 @@ void TlsLink::abort(const std::string &why) {
     connection_->failure_ = connection_->failure_.value_or(why);
 }
 
+bool TlsLink::hasBegunHandshake() const {
+    const std::lock_guard lock(connection_->mutex_);
+    return connection_->frames_.stream().hasBegunHandshake();
+}
+
 bool TlsLink::waitsToWrite() const {
     const std::lock_guard lock(connection_->mutex_);
     return connection_->frames_.stream().waitsToWrite();

@@ -12,7 +12,7 @@ namespace stowage {
 /// A connection that carries one stream for each session. It is used through its links, and closes with the last one.
 class TlsConnection {
 public:
-    TlsConnection(const TlsCredentials &credentials, const std::string &host, const SocketAddress &address)
+    TlsConnection(TlsCredentials &credentials, const std::string &host, const SocketAddress &address)
         : frames_(credentials, host, address) {}
 
     [[nodiscard]] bool hasFailed() const;
@@ -76,6 +76,9 @@ public:
     [[nodiscard]] const std::shared_ptr<TlsConnection> &connection() const { return connection_; }
     [[nodiscard]] int descriptor() const { return connection_->frames_.stream().descriptor(); }
     [[nodiscard]] bool waitsToWrite() const;
+
+    /// Whether TCP has connected at some time.
+    [[nodiscard]] bool hasBegunHandshake() const;
 
 private:
     const std::shared_ptr<TlsConnection> connection_;

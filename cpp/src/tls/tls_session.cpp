@@ -26,6 +26,12 @@ constexpr std::chrono::milliseconds kSearchDelay{400};
 /// Longer for chunks, so that a short pause of the leader does not cost TLS handshakes for every node.
 constexpr std::chrono::milliseconds kChunkSearchDelay{750};
 
+/// The delay once another member has announced itself. It is not zero, because that member may have been deposed.
+constexpr std::chrono::milliseconds kAnnouncedSearchDelay{100};
+
+/// After this long without an announcement, followers are asked too. That finds broken connections and a lost majority.
+constexpr std::chrono::seconds kAnnouncementWait{1};
+
 /// A member that stands still must not keep a client from the others for long. Each that does not answer adds a half.
 constexpr std::chrono::seconds kFirstPatience{2};
 
@@ -54,7 +60,8 @@ TlsSession::TlsSession(Settings settings, std::shared_ptr<ConnectionPool> pool, 
       random_(pool_->jitterSeed()),
       delay_(settings_.reconnectDelay),
       patience_(firstPatience(settings_, members_.size())),
-      member_(members_.size() - 1) {
+      member_(members_.size() - 1),
+      standbys_(pool_->standbysFor(settings_.server)) {
     if (std::min({settings_.connectTimeout, settings_.reconnectDelay, settings_.maxReconnectDelay}).count() <= 0) {
         throw std::invalid_argument("connectTimeout, reconnectDelay and maxReconnectDelay must be positive");
     }
@@ -63,7 +70,11 @@ TlsSession::TlsSession(Settings settings, std::shared_ptr<ConnectionPool> pool, 
 int TlsSession::poll(Time now) {
     now_ = now;
     try {
-        return advance();
+        if (state_ == State::Closed) {
+            return 0;
+        }
+        const int work = state_ != State::Open || unansweredSince_ ? standbys_->poll(now) : 0;
+        return work + (followAnnouncement() ? 1 : advance());
     } catch (const UnusableFile &failure) {
         failRound(failure.what());
     } catch (const BrokenStream &failure) {
@@ -81,6 +92,33 @@ bool TlsSession::offer(const char *frame, std::size_t length) {
         keepAliveAt_ = now_ + kChunkKeepAliveInterval;
     }
     return isTaken;
+}
+
+int TlsSession::descriptor() const {
+    if (link_) {
+        return link_->descriptor();
+    }
+    return standbys_ ? standbys_->descriptor() : -1;
+}
+
+/// Begins a round at a member that is newly known to lead, and returns whether it did.
+bool TlsSession::followAnnouncement() {
+    if (state_ == State::Open) {
+        return false;
+    }
+    const Standbys::Leader leader = standbys_->leader();
+    // An attempt at that member continues. If its request came too early, the next poll repeats it.
+    if (leader.changes == seenLeaderChanges_ || !leader.member || (state_ != State::BackingOff && member_ == *leader.member)) {
+        return false;
+    }
+    seenLeaderChanges_ = leader.changes;
+    link_.reset();
+    clearRound();
+    for (std::size_t i = 0; i < members_.size(); i++) {
+        round_.push_back((*leader.member + i) % members_.size());
+    }
+    tryNext();
+    return true;
 }
 
 int TlsSession::advance() {
@@ -154,7 +192,22 @@ void TlsSession::beginRound() {
     }
     // Another chunk of this node may have found the leader already.
     std::stable_partition(round_.begin(), round_.end(), [this](std::size_t each) { return pool_->isServedBy(members_[each]); });
-    tryNext();
+    if (now_ < askFollowersAt_) {
+        skipKnownFollowers();
+    }
+    if (round_.empty()) {
+        backOff();
+    } else {
+        tryNext();
+    }
+}
+
+void TlsSession::skipKnownFollowers() {
+    auto end = std::remove_if(round_.begin(), round_.end(), [this](std::size_t each) { return standbys_->isWaitingFor(each); });
+    if (end != round_.end() && deposed_) {
+        end = std::remove(round_.begin(), end, *deposed_);
+    }
+    round_.erase(end, round_.end());
 }
 
 void TlsSession::tryNext() {
@@ -170,6 +223,12 @@ void TlsSession::tryNext() {
 }
 
 int TlsSession::lookUpMember() {
+    link_ = standbys_->join(member_);
+    if (link_) {
+        addresses_.clear();
+        requestSession();
+        return 1;
+    }
     if (addresses_.empty()) {
         const auto answer = lookUp(members_[member_]);
         if (!answer) {
@@ -215,6 +274,9 @@ int TlsSession::receive() {
             listener_.onFrame(frame, now_);
         } else if (auto event = frame.as<codecs::SessionEvent>();
                    event.closed() == codecs::BooleanType::TRUE || event.result() != ResultCode::OK) {
+            if (event.result() == ResultCode::NOT_LEADER) {
+                deposed_ = member_;
+            }
             throw BrokenStream("the server closed the session: " + textOf(event));
         }
     }
@@ -266,6 +328,10 @@ void TlsSession::onOpen(const Frame &verdict) {
     maxFrameLength_ = told == 0 || told == codecs::SessionEvent::maxCommandLengthNullValue() ? FramedStream::kMaxFrameLength : told;
     state_ = State::Open;
     link_->markSessionOpen();
+    auto event = verdict.as<codecs::SessionEvent>();
+    standbys_->onSession(member_, identity_.role, textOf(event) == kStandbyMarker, now_);
+    seenLeaderChanges_ = standbys_->leader().changes;
+    deposed_.reset();
     receivedAt_ = now_;
     random_.seed(pool_->jitterSeed());
     delay_ = settings_.reconnectDelay;
@@ -286,14 +352,16 @@ void TlsSession::preferLeader(const std::string &named) {
 
 /// Silence counts from a keepalive on, so that a program that has stood still itself does not blame the server.
 int TlsSession::keepAlive() {
+    if (!unansweredSince_) {
+        standbys_->maintain(identity_, settings_.secret, now_);
+    }
     if (unansweredSince_ && now_ - *unansweredSince_ >= kSilence) {
         const char *const why = "the server does not answer any more; check that it runs";
         link_->abort(why);
         throw BrokenStream(why);
     }
     const bool isCluster = members_.size() > 1;
-    const auto searchDelay = isChunk() ? kChunkSearchDelay : kSearchDelay;
-    if (isCluster && unansweredSince_ && now_ - *unansweredSince_ >= searchDelay && followSuccessor()) {
+    if (isCluster && unansweredSince_ && now_ - *unansweredSince_ >= searchDelay() && followSuccessor()) {
         return 1;
     }
     const bool isReplyLate = isCluster && !unansweredSince_ && offeredAt_ && now_ - *offeredAt_ >= kUnanswered;
@@ -309,6 +377,13 @@ int TlsSession::keepAlive() {
         sendWithSessionId<codecs::SessionKeepAlive>();
     }
     return 1;
+}
+
+TlsSession::Nanoseconds TlsSession::searchDelay() const {
+    if (standbys_->leader().member != member_) {
+        return kAnnouncedSearchDelay;
+    }
+    return isChunk() ? kChunkSearchDelay : kSearchDelay;
 }
 
 /// Returns whether another member leads. If so, this session has ended, and the handshake with that member continues.
@@ -352,6 +427,7 @@ void TlsSession::close() {
     }
     link_.reset();
     search_.reset();
+    standbys_.reset();
 }
 
 void TlsSession::fail(const std::string &why) {
@@ -359,6 +435,7 @@ void TlsSession::fail(const std::string &why) {
     search_.reset();
     const std::string text = nameOf(members_[member_]) + ": " + why;
     if (state_ == State::Open) {
+        askFollowersAt_ = now_ + kAnnouncementWait;
         backOff();
         listener_.onLost(text);
         return;

@@ -2,6 +2,7 @@
 
 #include "../handshake.hpp"
 #include "connection_pool.hpp"
+#include "standbys.hpp"
 #include "successor_search.hpp"
 
 #include <deque>
@@ -17,6 +18,7 @@ namespace stowage {
 ///
 /// A round tries each address of each member once, the one first that a follower names. Rounds are further and further apart.
 /// An open session goes straight to Greeting if its leader is unresponsive and another member accepts a connect request.
+/// A member that announces itself to the Standbys is tried at once, whatever the round or the backoff.
 /// Sessions with the same pool share their connections.
 class TlsSession final : public FrameSink {
 public:
@@ -53,14 +55,16 @@ public:
 
     bool offer(const char *frame, std::size_t length) override;
     [[nodiscard]] std::size_t maxFrameLength() const override { return maxFrameLength_; }
-    [[nodiscard]] int descriptor() const { return link_ ? link_->descriptor() : -1; }
+    [[nodiscard]] int descriptor() const;
     [[nodiscard]] bool waitsToWrite() const { return link_ && link_->waitsToWrite(); }
 
 private:
     enum class State { BackingOff, LookingUp, Connecting, Greeting, Open, Closed };
 
     int advance();
+    bool followAnnouncement();
     void beginRound();
+    void skipKnownFollowers();
     int lookUpMember();
     void tryNext();
     void enter(State state);
@@ -73,6 +77,7 @@ private:
     void onOpen(const Frame &verdict);
     void preferLeader(const std::string &named);
     int keepAlive();
+    [[nodiscard]] Nanoseconds searchDelay() const;
     bool followSuccessor();
     void fail(const std::string &why);
     void failRound(const std::string &why);
@@ -107,6 +112,11 @@ private:
     std::optional<Time> unansweredSince_;  ///< Of the oldest unanswered keepalive.
     std::optional<Time> offeredAt_;        ///< Of the first frame since anything was received.
     std::optional<TlsSuccessorSearch> search_;
+
+    std::shared_ptr<Standbys> standbys_;  ///< Null once closed.
+    std::uint64_t seenLeaderChanges_ = 0;
+    Time askFollowersAt_ = Time::min();   ///< Until then, an announcement is awaited instead.
+    std::optional<std::size_t> deposed_;  ///< The member that ended the last session because it lost the leadership.
 };
 
 }  // namespace stowage

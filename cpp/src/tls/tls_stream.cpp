@@ -1,5 +1,7 @@
 #include "tls_stream.hpp"
 
+#include "session_ticket.hpp"
+
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <netinet/tcp.h>
@@ -78,6 +80,11 @@ TlsCredentials::TlsCredentials(const std::string &caFile, const std::string &cer
     // As in Java, each certificate of caFile is a trust anchor. OpenSSL would insist on a self-signed one.
     X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
     SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+    SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_CLIENT | SSL_SESS_CACHE_NO_INTERNAL_STORE);
+    SSL_CTX_sess_set_new_cb(context, [](SSL *ssl, SSL_SESSION *session) {
+        static_cast<SessionTicket *>(SSL_get_app_data(ssl))->store(session);
+        return 0;
+    });
     // Else OpenSSL would wait for a passphrase at the terminal.
     SSL_CTX_set_default_passwd_cb(context, [](char *, int, int, void *) { return 0; });
     if (caFile.empty()) {
@@ -133,7 +140,7 @@ TlsStream::Socket::~Socket() {
     }
 }
 
-TlsStream::TlsStream(const TlsCredentials &credentials, const std::string &host, const SocketAddress &address)
+TlsStream::TlsStream(TlsCredentials &credentials, const std::string &host, const SocketAddress &address)
     : ssl_(SSL_new(credentials.context_.get()), SSL_free), host_(host) {
     SSL *const ssl = ssl_.get();
     if (ssl == nullptr ||
@@ -145,6 +152,15 @@ TlsStream::TlsStream(const TlsCredentials &credentials, const std::string &host,
     SSL_set_hostflags(ssl, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
     BIO *const bio = bioOf(socket_);
     SSL_set_bio(ssl, bio, bio);
+
+    // The key includes the host, because a resumed handshake does not verify the server's name again.
+    auto &ticket = credentials.tickets_[host + '/' + std::string(reinterpret_cast<const char *>(&address.bytes), address.length)];
+    if (!ticket) {
+        ticket = std::make_shared<SessionTicket>();
+    }
+    ticket_ = ticket;
+    ticket_->moveTo(ssl);
+    SSL_set_app_data(ssl, ticket_.get());
 
     const int on = 1;
     socket_.descriptor = socket(address.bytes.ss_family, SOCK_STREAM, 0);

@@ -4,6 +4,7 @@
 
 #include <stowage_codecs/Role.h>
 
+#include <map>
 #include <memory>
 #include <stdexcept>
 
@@ -12,6 +13,8 @@ struct ssl_st;
 struct ssl_ctx_st;
 
 namespace stowage {
+
+class SessionTicket;
 
 /// Whom a client trusts, and who it is, as its files said when this was made.
 class TlsCredentials {
@@ -23,6 +26,7 @@ public:
 private:
     friend class TlsStream;
     std::unique_ptr<ssl_ctx_st, void (*)(ssl_ctx_st *)> context_;
+    std::map<std::string, std::shared_ptr<SessionTicket>> tickets_;  ///< By host name and socket address.
 };
 
 /// The connection has ended, or never began. The text is for people.
@@ -34,7 +38,7 @@ struct BrokenStream : std::runtime_error {
 class TlsStream {
 public:
     /// Begins to connect. The server's certificate must name the host, which may be an address.
-    TlsStream(const TlsCredentials &credentials, const std::string &host, const SocketAddress &address);
+    TlsStream(TlsCredentials &credentials, const std::string &host, const SocketAddress &address);
     ~TlsStream();
     TlsStream(const TlsStream &) = delete;
     TlsStream &operator=(const TlsStream &) = delete;
@@ -49,6 +53,7 @@ public:
     std::size_t write(const char *bytes, std::size_t length);
 
     [[nodiscard]] int descriptor() const { return socket_.descriptor; }
+    [[nodiscard]] bool hasBegunHandshake() const { return isTcpConnected_; }
 
     /// Whether the last attempt to write found no room, or no connection yet.
     [[nodiscard]] bool waitsToWrite() const { return socket_.isFull; }
@@ -68,6 +73,7 @@ private:
     void check(int result);
 
     Socket socket_;
+    std::shared_ptr<SessionTicket> ticket_;
     std::unique_ptr<ssl_st, void (*)(ssl_st *)> ssl_;
     std::string host_;
     bool isTcpConnected_ = false;

@@ -218,10 +218,12 @@ class CppChecklistIT {
                 "client list --json",
                 clients -> clients.json().findValuesAsString("key").containsAll(wanted));
         awaitKeepAlives();
+        final long running =
+                fleet.processes().stream().filter(ServerProcess::isAlive).count();
         IntStream.rangeClosed(1, NODES)
                 .forEach(node -> await(
-                        () -> tcpSockets(program("node" + node)) == 1,
-                        () -> "the chunks of node " + node + " do not share one connection"));
+                        () -> tcpSockets(program("node" + node)) == running,
+                        () -> "the chunks of node " + node + " do not share one connection to each member"));
 
         program(MANAGER).getOutputStream().write(("create " + volume + " 1\n").getBytes(StandardCharsets.US_ASCII));
         program(MANAGER).getOutputStream().flush();
