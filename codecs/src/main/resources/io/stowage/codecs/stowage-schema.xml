@@ -45,6 +45,17 @@
       <validValue name="FALSE" description="No">0</validValue>
       <validValue name="TRUE" description="Yes">1</validValue>
     </enum>
+    <enum name="Selection" encodingType="uint8" description="The chunks to which a listing is restricted">
+      <validValue name="PROBLEMS" description="Those that are not HEALTHY, are isolated or being removed, have a degraded disk or link, or are too small for an extent">0</validValue>
+      <validValue name="CHUNK" description="The chunk with the given id">1</validValue>
+      <validValue name="NODE" description="Those on the node with the given id">2</validValue>
+      <validValue name="POOL" description="Those in the pool with the given id">3</validValue>
+    </enum>
+    <enum name="ThinLimit" encodingType="uint8" sinceVersion="7" description="The setting that makes a pool's tier accept less thin data than thick">
+      <validValue name="NONE" description="The tier holds no thin data, or accepts as much thin data as thick">0</validValue>
+      <validValue name="WATERMARK" description="THIN_WATERMARK_PPM">1</validValue>
+      <validValue name="OVERSUBSCRIPTION" description="OVERSUBSCRIPTION_PPM">2</validValue>
+    </enum>
     <enum name="Role" encodingType="uint8" description="The sender's role, which determines what it may send">
       <validValue name="EXTENT_MANAGER" description="Owns a shard of the extent table">1</validValue>
       <validValue name="CHUNK" description="A storage daemon">2</validValue>
@@ -1281,6 +1292,30 @@
     <field name="after" id="2" type="uint32" description="The next value of the previous page; 0: from the start"/>
     <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
+  <sbe:message name="SelectedChunksQuery" id="175" sinceVersion="7" description="Lists the selected chunks. The reply is a ChunksReply">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
+    <field name="id" id="4" type="uint32" description="Id of the chunk, node or pool; an unknown one selects nothing"/>
+    <field name="selection" id="5" type="Selection" description="Which chunks are selected"/>
+  </sbe:message>
+
+  <sbe:message name="SelectedNodesQuery" id="176" sinceVersion="7" description="Lists the nodes that have a selected chunk. The reply is a NodesReply">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
+    <field name="id" id="4" type="uint32" description="Id of the chunk, node or pool; an unknown one selects nothing"/>
+    <field name="selection" id="5" type="Selection" description="Which chunks are selected"/>
+  </sbe:message>
+
+  <sbe:message name="SelectedSpaceQuery" id="177" sinceVersion="7" description="Space usage of the selected chunks, per tier. The reply is a SpaceReply">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="Return the entries after this one; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
+    <field name="id" id="4" type="uint32" description="Id of the chunk, node or pool; an unknown one selects nothing"/>
+    <field name="selection" id="5" type="Selection" description="Which chunks are selected"/>
+  </sbe:message>
+
   <sbe:message name="PlacementCheckQuery" id="178" sinceVersion="5" description="Which prefetched placements of one kind and locality would no longer be granted. Their space must still be reserved or reported">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="segmentBytes" id="2" type="uint64" description="Nominal size of a segment, bytes"/>
@@ -1782,6 +1817,11 @@
       <field name="lossDomain" id="34" type="FailureDomain" presence="optional" sinceVersion="3" description="Level of that domain: as configured, or CHUNK if NONE is configured"/>
       <field name="widest" id="35" type="uint8" presence="optional" sinceVersion="3" description="Segments of the widest extent; 0: none is known"/>
       <field name="widths" id="36" type="uint64" presence="optional" sinceVersion="3" description="Widths of the extents in use: bit w stands for extents of w segments; 0: none is known, as below feature level 3"/>
+      <field name="thinLimit" id="37" type="ThinLimit" presence="optional" sinceVersion="7" description="What restricts thin data most. If NONE, the other thin fields are 0"/>
+      <field name="thinLimitPpm" id="38" type="uint64" presence="optional" sinceVersion="7" description="Value of that setting"/>
+      <field name="thinUsedBytes" id="39" type="uint64" presence="optional" sinceVersion="7" description="Usage that counts towards thinLimit, bytes"/>
+      <field name="thinUsableBytes" id="40" type="uint64" presence="optional" sinceVersion="7" description="Maximum usage, bytes; below thinUsedBytes if the limit is exceeded"/>
+      <field name="thinNewBytes" id="41" type="uint64" presence="optional" sinceVersion="7" description="Space left for new thin data, regardless of the licence, bytes"/>
     </group>
   </sbe:message>
 

@@ -76,7 +76,8 @@ public final class CommandsBenchmark {
         throw new BenchException("the server ended: run 'stowage up' to see why");
     }
 
-    private static Map<String, Double> medians(final Map<String, List<String>> commands, final int runs)
+    /** Runs the commands in turn, {@code runs} times after a warm-up, and returns the median seconds by name. */
+    public static Map<String, Double> medians(final Map<String, List<String>> commands, final int runs)
             throws IOException, InterruptedException {
         final Map<String, List<Double>> seconds = new LinkedHashMap<>();
         for (final Map.Entry<String, List<String>> command : commands.entrySet()) {

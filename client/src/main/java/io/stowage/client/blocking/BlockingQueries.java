@@ -36,12 +36,14 @@ import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ReservationsQueryEncoder;
 import io.stowage.codecs.ReservationsReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Selection;
 import io.stowage.codecs.SpaceQueryEncoder;
 import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.StateHashQueryEncoder;
 import io.stowage.codecs.StateHashReplyDecoder;
 import io.stowage.codecs.StatusQueryEncoder;
 import io.stowage.codecs.StatusReplyDecoder;
+import io.stowage.codecs.ThinLimit;
 import io.stowage.codecs.TopologyQueryEncoder;
 import io.stowage.codecs.TopologyReplyDecoder;
 import io.stowage.codecs.TroublesQueryEncoder;
@@ -101,6 +103,33 @@ public sealed class BlockingQueries permits BlockingOperator {
         return new AccessQueries(this);
     }
 
+    /** {@return the listings of the chunks that have a problem, as {@link Selection#PROBLEMS} defines it} */
+    public SelectedQueries problems() {
+        return selected(Selection.PROBLEMS, 0);
+    }
+
+    /**
+     * Returns the listings of some chunks only.
+     *
+     * @param selection which chunks to list.
+     * @param id the id of the chunk, node or pool.
+     * @return the listings, which use the same channel.
+     */
+    public SelectedQueries selected(final Selection selection, final int id) {
+        return new SelectedQueries(this, selection, id);
+    }
+
+    /**
+     * Returns a copy of this object that sends each distinct query only once. Methods that read the same reply, such as
+     * {@link #headroom} and {@link #usableRoom}, then cost one query and agree with each other. Replies never expire, so
+     * use a new copy for each report.
+     *
+     * @return the same queries, over the same channel.
+     */
+    public BlockingQueries cached() {
+        return new BlockingQueries(new CachingChannel(channel), ignoresLicence);
+    }
+
     /** {@return all nodes, ordered by id} */
     public List<NodeRow> nodes() {
         return listing(ReplyRows::node, after -> {
@@ -121,13 +150,17 @@ public sealed class BlockingQueries permits BlockingOperator {
      * @return one entry for each such chunk.
      */
     public List<SilentChunk> silentChunks() {
-        return readChunks(row -> row.health() == Health.DISCONNECTED
+        return readChunks(BlockingQueries::silentChunk);
+    }
+
+    static @Nullable SilentChunk silentChunk(final ChunksReplyDecoder.RowsDecoder row) {
+        return row.health() == Health.DISCONNECTED
                 ? new SilentChunk(
                         (int) row.chunk(),
                         (int) row.node(),
                         row.hold(),
                         row.lostAt() == ChunksReplyDecoder.RowsDecoder.lostAtNullValue() ? 0 : row.lostAt())
-                : null);
+                : null;
     }
 
     /**
@@ -364,6 +397,18 @@ public sealed class BlockingQueries permits BlockingOperator {
     public List<WidthsRow> extentWidths() {
         return headroomRows((row, configured) -> new WidthsRow(row.widths(), (int) row.pool(), row.tier())).stream()
                 .filter(row -> row.widths() != HeadroomReplyDecoder.RowsDecoder.widthsNullValue())
+                .toList();
+    }
+
+    /**
+     * Returns how much more thin data each pool accepts.
+     *
+     * @return one row for each pool and tier that has capacity, in the order of {@link #headroom}; empty from a server
+     *     before version 0.7.
+     */
+    public List<ThinSpaceRow> thinSpace() {
+        return headroomRows((row, configured) -> ThinSpaceRow.of(row)).stream()
+                .filter(row -> row.limit() != ThinLimit.NULL_VAL)
                 .toList();
     }
 

@@ -142,12 +142,15 @@ public final class SafetyQueries {
      */
     public Map<Integer, Integer> unexplained() {
         final Map<Integer, Integer> emByChunk = new TreeMap<>();
-        queries.<Map.Entry<Integer, Integer>>readChunks(row -> row.unexplainedEm() == 0
-                                || row.unexplainedEm() == ChunksReplyDecoder.RowsDecoder.unexplainedEmNullValue()
-                        ? null
-                        : Map.entry((int) row.chunk(), (int) row.unexplainedEm()))
+        queries.<Map.Entry<Integer, Integer>>readChunks(
+                        row -> isUnexplained(row) ? Map.entry((int) row.chunk(), (int) row.unexplainedEm()) : null)
                 .forEach(mark -> emByChunk.put(mark.getKey(), mark.getValue()));
         return emByChunk;
+    }
+
+    static boolean isUnexplained(final ChunksReplyDecoder.RowsDecoder row) {
+        return row.unexplainedEm() != 0
+                && row.unexplainedEm() != ChunksReplyDecoder.RowsDecoder.unexplainedEmNullValue();
     }
 
     static boolean isNotOffered(final DirectBuffer frame) {

@@ -8,13 +8,19 @@ import static io.stowage.scenario.SchemaComponents.reference;
 import static io.stowage.scenario.SchemaComponents.type;
 
 import io.stowage.codecs.CheckStopReplyDecoder;
+import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.CreatePoolDecoder;
+import io.stowage.codecs.NodesReplyDecoder;
 import io.stowage.codecs.PoolReplyDecoder;
 import io.stowage.codecs.ReportSpaceBeginDecoder;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceReplyDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
+import io.stowage.codecs.SelectedChunksQueryDecoder;
+import io.stowage.codecs.SelectedNodesQueryDecoder;
+import io.stowage.codecs.SelectedSpaceQueryDecoder;
+import io.stowage.codecs.SpaceReplyDecoder;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -107,6 +113,9 @@ final class ReplySchemas {
         final String name = SchemaComponents.capitalised(ScenarioCommand.nameOf(request)) + "Reply";
         return switch (request.templateId()) {
             case CreatePoolDecoder.TEMPLATE_ID -> SchemaMessage.of(PoolReplyDecoder.TEMPLATE_ID);
+            case SelectedChunksQueryDecoder.TEMPLATE_ID -> SchemaMessage.of(ChunksReplyDecoder.TEMPLATE_ID);
+            case SelectedNodesQueryDecoder.TEMPLATE_ID -> SchemaMessage.of(NodesReplyDecoder.TEMPLATE_ID);
+            case SelectedSpaceQueryDecoder.TEMPLATE_ID -> SchemaMessage.of(SpaceReplyDecoder.TEMPLATE_ID);
             case ReportSpaceBeginDecoder.TEMPLATE_ID,
                     ReportSpaceRowsDecoder.TEMPLATE_ID,
                     ReportSpaceEndDecoder.TEMPLATE_ID -> SchemaMessage.of(ReportSpaceReplyDecoder.TEMPLATE_ID);

@@ -7,6 +7,8 @@ import io.stowage.codecs.ChunksReplyEncoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SelectedChunksQueryDecoder;
+import io.stowage.codecs.SelectedSpaceQueryDecoder;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.codecs.SpaceQueryDecoder;
 import io.stowage.codecs.SpaceReplyEncoder;
@@ -47,7 +49,12 @@ final class ChunkQueries {
     private final LossDelay lossDelay;
     private final IntPredicate isUsed;
     private final IntPredicate hasTier;
+    private final ChunkSelection selection;
+    private final IntPredicate isSelected;
+    private final IntPredicate isSelectedTier;
     private final Page page = new Page();
+    private final SelectedChunksQueryDecoder selectedChunks = new SelectedChunksQueryDecoder();
+    private final SelectedSpaceQueryDecoder selectedSpace = new SelectedSpaceQueryDecoder();
     private final ChunksQueryDecoder chunksQuery = new ChunksQueryDecoder();
     private final ChunksReplyEncoder chunksReply = new ChunksReplyEncoder();
     private final SpaceQueryDecoder spaceQuery = new SpaceQueryDecoder();
@@ -68,23 +75,33 @@ final class ChunkQueries {
         lossDelay = new LossDelay(tables);
         isUsed = chunks::isUsed;
         hasTier = this::hasTier;
+        selection = new ChunkSelection(tables, replies);
+        isSelected = selection::includes;
+        isSelectedTier = index -> selection.includes(index / SpaceClass.TIERS) && hasTier(index);
     }
 
     void chunks(final CommandContext query) {
         chunksQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
-        page.select(
-                chunksQuery.after(),
-                chunksQuery.pageSize(),
-                ChunksReplyEncoder.RowsEncoder.sbeBlockLength(),
-                chunks.highWater(),
-                isUsed);
+        sendChunks(query, chunksQuery.after(), chunksQuery.pageSize(), isUsed);
+    }
+
+    void selectedChunks(final CommandContext query) {
+        selectedChunks.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
+        if (selection.accept(query, selectedChunks.selectionRaw(), selectedChunks.id())) {
+            sendChunks(query, selectedChunks.after(), selectedChunks.pageSize(), isSelected);
+        }
+    }
+
+    private void sendChunks(
+            final CommandContext query, final long after, final long pageSize, final IntPredicate isListed) {
+        page.select(after, pageSize, ChunksReplyEncoder.RowsEncoder.sbeBlockLength(), chunks.highWater(), isListed);
         chunksReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(chunksReply.header(), query, ResultCode.OK, Reason.NONE);
         chunksReply.next(page.next()).safetyVersion(safety.current()).topologyVersion(cluster.topologyVersion());
         final ChunksReplyEncoder.RowsEncoder rows = chunksReply.rowsCount(page.count());
         lossDelay.scan();
         for (int chunk = page.first(), left = page.count(); left > 0; chunk++) {
-            if (chunks.isUsed(chunk)) {
+            if (isListed.test(chunk)) {
                 encode(rows.next(), chunk);
                 encodeLossDelay(rows, chunk, query.timestampMs());
                 encodeLoad(rows, chunk);
@@ -165,12 +182,29 @@ final class ChunkQueries {
             }
             page.select((long) chunk * SpaceClass.TIERS, 0, entryLength, (chunk + 1) * SpaceClass.TIERS, hasTier);
         }
+        sendSpace(query, hasTier);
+    }
+
+    void selectedSpace(final CommandContext query) {
+        selectedSpace.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
+        if (selection.accept(query, selectedSpace.selectionRaw(), selectedSpace.id())) {
+            page.select(
+                    selectedSpace.after(),
+                    selectedSpace.pageSize(),
+                    SpaceReplyEncoder.RowsEncoder.sbeBlockLength(),
+                    chunks.highWater() * SpaceClass.TIERS,
+                    isSelectedTier);
+            sendSpace(query, isSelectedTier);
+        }
+    }
+
+    private void sendSpace(final CommandContext query, final IntPredicate isListed) {
         spaceReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(spaceReply.header(), query, ResultCode.OK, Reason.NONE);
         spaceReply.next(page.next());
         final SpaceReplyEncoder.RowsEncoder rows = spaceReply.rowsCount(page.count());
         for (int index = page.first(), left = page.count(); left > 0; index++) {
-            if (hasTier(index)) {
+            if (isListed.test(index)) {
                 encode(rows.next(), index / SpaceClass.TIERS, index % SpaceClass.TIERS);
                 left--;
             }
@@ -183,8 +217,10 @@ final class ChunkQueries {
      * there. {@code index} is {@code chunkRow * TIERS + tier}.
      */
     private boolean hasTier(final int index) {
-        final int chunk = index / SpaceClass.TIERS;
-        final int tier = index % SpaceClass.TIERS;
+        return hasTier(chunks, space, index / SpaceClass.TIERS, index % SpaceClass.TIERS);
+    }
+
+    static boolean hasTier(final ChunkTable chunks, final ChunkSpaceTable space, final int chunk, final int tier) {
         return chunks.isUsed(chunk)
                 && (chunks.offers(chunk, tier)
                         || space.allocated(chunk, tier) != 0

@@ -49,11 +49,12 @@ final class HeadroomQueries {
     private final boolean[] hasCapacity;
     private final IntPredicate isListed;
     private final SpreadSums reported;
+    private final ThinTotals thin;
     private final Page page = new Page();
     private final HeadroomQueryDecoder query = new HeadroomQueryDecoder();
     private final HeadroomReplyEncoder reply = new HeadroomReplyEncoder();
 
-    HeadroomQueries(final Tables tables, final Replies replies, final HeadroomMeasure headroom) {
+    HeadroomQueries(final Tables tables, final Replies replies, final HeadroomMeasure headroom, final ThinTotals thin) {
         cluster = tables.cluster;
         config = tables.config;
         pools = tables.pools;
@@ -64,6 +65,7 @@ final class HeadroomQueries {
         this.replies = replies;
         reported = new SpreadSums(tables);
         this.headroom = headroom;
+        this.thin = thin;
         hasCapacity = new boolean[pools.capacity() * SpaceClass.TIERS];
         isListed = row -> hasCapacity[row];
     }
@@ -148,6 +150,7 @@ final class HeadroomQueries {
                 .lossDomain(domain)
                 .widest((short) headroom.widest())
                 .widths(widths.inUse(pool, tier));
+        thin.encode(row, pool, tier, headroom);
         pools.copyName(
                 pool,
                 replies.buffer(),

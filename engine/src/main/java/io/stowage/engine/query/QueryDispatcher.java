@@ -1,6 +1,5 @@
 package io.stowage.engine.query;
 
-import io.stowage.codecs.*;
 import io.stowage.codecs.AuditQueryDecoder;
 import io.stowage.codecs.ChunksQueryDecoder;
 import io.stowage.codecs.ClientsQueryDecoder;
@@ -24,6 +23,9 @@ import io.stowage.codecs.RemovalQueryDecoder;
 import io.stowage.codecs.ReservationsQueryDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.RevocationsQueryDecoder;
+import io.stowage.codecs.SelectedChunksQueryDecoder;
+import io.stowage.codecs.SelectedNodesQueryDecoder;
+import io.stowage.codecs.SelectedSpaceQueryDecoder;
 import io.stowage.codecs.SpaceQueryDecoder;
 import io.stowage.codecs.SpreadQueryDecoder;
 import io.stowage.codecs.StateHashQueryDecoder;
@@ -78,7 +80,7 @@ public final class QueryDispatcher {
         extentManagerQueries = new ExtentManagerQueries(tables, replies);
         final HeadroomMeasure headroom = new HeadroomMeasure(tables, candidates);
         final BalanceTargets targets = new BalanceTargets(tables, candidates);
-        headroomQueries = new HeadroomQueries(tables, replies, headroom);
+        headroomQueries = new HeadroomQueries(tables, replies, headroom, new ThinTotals(tables, candidates.order()));
         balanceQueries = new BalanceQueries(tables, replies, candidates, targets);
         drainQueries = new DrainQueries(tables, replies, candidates, headroom, targets);
         spreadQueries = new SpreadQueries(tables, replies, candidates);
@@ -132,6 +134,9 @@ public final class QueryDispatcher {
         switch (templateId) {
             case SpaceQueryDecoder.TEMPLATE_ID -> chunkQueries.space(query);
             case ChunksQueryDecoder.TEMPLATE_ID -> chunkQueries.chunks(query);
+            case SelectedChunksQueryDecoder.TEMPLATE_ID -> chunkQueries.selectedChunks(query);
+            case SelectedNodesQueryDecoder.TEMPLATE_ID -> topologyQueries.selectedNodes(query);
+            case SelectedSpaceQueryDecoder.TEMPLATE_ID -> chunkQueries.selectedSpace(query);
             case AuditQueryDecoder.TEMPLATE_ID -> auditQueries.audit(query);
             case DisksQueryDecoder.TEMPLATE_ID -> diskQueries.disks(query);
             case NodesQueryDecoder.TEMPLATE_ID -> topologyQueries.nodes(query);

@@ -8,6 +8,7 @@ import io.stowage.codecs.PoolsQueryDecoder;
 import io.stowage.codecs.PoolsReplyEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SelectedNodesQueryDecoder;
 import io.stowage.codecs.TopologyQueryDecoder;
 import io.stowage.codecs.TopologyReplyEncoder;
 import io.stowage.engine.balance.Modes;
@@ -37,7 +38,10 @@ final class TopologyQueries {
     private final IntPredicate nodeIsUsed;
     private final IntPredicate poolIsUsed;
     private final IntPredicate domainIsUsed;
+    private final ChunkSelection selection;
+    private final IntPredicate nodeIsSelected;
     private final Page page = new Page();
+    private final SelectedNodesQueryDecoder selectedNodes = new SelectedNodesQueryDecoder();
     private final NodesQueryDecoder nodesQuery = new NodesQueryDecoder();
     private final PoolsQueryDecoder poolsQuery = new PoolsQueryDecoder();
     private final TopologyQueryDecoder topologyQuery = new TopologyQueryDecoder();
@@ -56,22 +60,31 @@ final class TopologyQueries {
         nodeIsUsed = nodes::isUsed;
         poolIsUsed = pools::isUsed;
         domainIsUsed = domains::isUsed;
+        selection = new ChunkSelection(tables, replies);
+        nodeIsSelected = selection::includesNode;
     }
 
     void nodes(final CommandContext query) {
         nodesQuery.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
-        page.select(
-                nodesQuery.after(),
-                nodesQuery.pageSize(),
-                NodesReplyEncoder.RowsEncoder.sbeBlockLength(),
-                nodes.highWater(),
-                nodeIsUsed);
+        sendNodes(query, nodesQuery.after(), nodesQuery.pageSize(), nodeIsUsed);
+    }
+
+    void selectedNodes(final CommandContext query) {
+        selectedNodes.wrap(query.buffer(), query.messageOffset(), query.blockLength(), query.version());
+        if (selection.accept(query, selectedNodes.selectionRaw(), selectedNodes.id())) {
+            sendNodes(query, selectedNodes.after(), selectedNodes.pageSize(), nodeIsSelected);
+        }
+    }
+
+    private void sendNodes(
+            final CommandContext query, final long after, final long pageSize, final IntPredicate isListed) {
+        page.select(after, pageSize, NodesReplyEncoder.RowsEncoder.sbeBlockLength(), nodes.highWater(), isListed);
         nodesReply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(nodesReply.header(), query, ResultCode.OK, Reason.NONE);
         nodesReply.next(page.next());
         final NodesReplyEncoder.RowsEncoder rows = nodesReply.rowsCount(page.count());
         for (int node = page.first(), left = page.count(); left > 0; node++) {
-            if (nodes.isUsed(node)) {
+            if (isListed.test(node)) {
                 encode(rows.next(), node);
                 left--;
             }

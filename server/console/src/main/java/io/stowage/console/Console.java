@@ -20,10 +20,10 @@ public final class Console {
     private static Map<String, Route> routes(final HostView view, final HostContext<?> host, final String version) {
         final Map<String, Route> routes = new HashMap<>();
         final OverviewCache overviews = new OverviewCache(new OverviewBuilder(view, host, version));
-        routes.put("/", overviews.route(Overview::html));
-        routes.put("/console/overview.json", overviews.route(Overview::json));
-        routes.put("/console/health.json", overviews.route(Overview::health));
-        routes.put("/console/status.json", overviews.route(Overview::status));
+        routes.put("/", overviews.route(Overview.Scope.SUMMARY, Overview::html));
+        routes.put("/console/overview.json", overviews.route(Overview.Scope.MAP, Overview::pageData));
+        routes.put("/console/health.json", overviews.route(Overview.Scope.SUMMARY, Overview::health));
+        routes.put("/console/status.json", overviews.route(Overview.Scope.SUMMARY, Overview::status));
         routes.put("/console/question", new AnalysisQueries(view, host).route());
         final PageFiles files = new PageFiles();
         PageFiles.NAMES.forEach(name -> routes.put("/console/" + name, Route.quick(request -> files.get(name))));

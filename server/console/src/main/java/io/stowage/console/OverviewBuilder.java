@@ -21,11 +21,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the cluster's state from the local server and builds an {@link Overview}. Not thread-safe. */
-final class OverviewBuilder implements Supplier<Overview> {
+final class OverviewBuilder implements Function<Overview.Scope, Overview> {
     private final HostView view;
     private final String version;
     private final HostContext<?> host;
@@ -39,7 +39,7 @@ final class OverviewBuilder implements Supplier<Overview> {
     }
 
     @Override
-    public Overview get() {
+    public Overview apply(final Overview.Scope scope) {
         // A member without a leader may have arbitrarily stale state, so it is not shown. A standalone server reports
         // what it waits for as a finding.
         final List<MemberAnswer> answers =
@@ -53,14 +53,14 @@ final class OverviewBuilder implements Supplier<Overview> {
         }
         final long startNs = System.nanoTime();
         try {
-            return view.read(state -> known(new StatusSnapshot(state, answers), startNs));
+            return view.read(state -> known(new StatusSnapshot(state, answers), scope, startNs));
         } catch (final StowageException e) {
             final String why = obstacle.isEmpty() ? String.valueOf(e.getMessage()) : "the server waits for " + obstacle;
             return unknown(UnresponsiveFindings.ofAll(List.of(), Set.of(), "", why), "This server is unavailable", why);
         }
     }
 
-    private Overview known(final StatusSnapshot snapshot, final long startNs) {
+    private Overview known(final StatusSnapshot snapshot, final Overview.Scope scope, final long startNs) {
         final Diagnosis diagnosis = snapshot.diagnosis();
         final ClusterStatus counts = snapshot.counts();
         final String about = Text.count(counts.chunks(), "chunk") + " on " + Text.count(counts.nodes(), "node") + " in "
@@ -69,7 +69,20 @@ final class OverviewBuilder implements Supplier<Overview> {
                 + (members == null
                         ? ""
                         : "; seen by " + members.name() + (view.isLeading() ? ", the leader" : ", a follower"));
-        final Map<String, @Nullable Object> cluster = Json.with("id", counts.clusterId())
+        final boolean hasMap = scope == Overview.Scope.MAP;
+        final Verdict verdict = Verdict.of(diagnosis, hasMap ? snapshot.fleet() : snapshot.affected());
+        return overview(
+                verdict,
+                about,
+                hasMap ? pageData(verdict, about, cluster(snapshot)) : null,
+                diagnosis,
+                ConsoleResponses.json(HTTP_OK, snapshot.status()),
+                startNs);
+    }
+
+    private Map<String, @Nullable Object> cluster(final StatusSnapshot snapshot) {
+        final ClusterStatus counts = snapshot.counts();
+        return Json.with("id", counts.clusterId())
                 .with("time", counts.timeMs())
                 .with("pools", snapshot.pools())
                 .with("tiers", snapshot.tiers())
@@ -83,43 +96,41 @@ final class OverviewBuilder implements Supplier<Overview> {
                                         ? member.members().ids()
                                         : List.of()))
                 .with("fleet", FleetJson.of(snapshot.fleet()));
-        return overview(
-                Verdict.of(diagnosis, snapshot.fleet()),
-                about,
-                cluster,
-                diagnosis,
-                ConsoleResponses.json(HTTP_OK, snapshot.status()),
-                startNs);
     }
 
     private Overview unknown(final Diagnosis diagnosis, final String title, final String why) {
         final Verdict verdict = Verdict.of(diagnosis, Fleet.NONE)
                 .withHeadline(title, why + ". Until then, the cluster's health is not known here.");
+        final String about = members == null ? "" : members.name();
         return overview(
                 verdict,
-                members == null ? "" : members.name(),
-                null,
+                about,
+                pageData(verdict, about, null),
                 diagnosis,
                 ConsoleResponses.error(HTTP_UNAVAILABLE, why),
                 System.nanoTime());
     }
 
-    private Overview overview(
-            final Verdict verdict,
-            final String about,
-            final @Nullable Object cluster,
-            final Diagnosis diagnosis,
-            final Answer status,
-            final long startNs) {
+    private Answer pageData(final Verdict verdict, final String about, final @Nullable Object cluster) {
         final Map<String, @Nullable Object> json = Json.object(
                 "verdict", verdict,
                 "about", about,
                 "version", version,
                 "directory", host.directory().toAbsolutePath(),
                 "cluster", cluster);
+        return ConsoleResponses.json(HTTP_OK, json);
+    }
+
+    private static Overview overview(
+            final Verdict verdict,
+            final String about,
+            final @Nullable Answer pageData,
+            final Diagnosis diagnosis,
+            final Answer status,
+            final long startNs) {
         return new Overview(
                 ConsoleResponses.of(HTTP_OK, "text/html", FirstPage.of(verdict, about, Instant.now())),
-                ConsoleResponses.json(HTTP_OK, json),
+                pageData,
                 ConsoleResponses.json(HTTP_OK, diagnosis.page()),
                 status,
                 startNs,

@@ -5,7 +5,6 @@ import io.stowage.server.http.Route;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,23 +21,23 @@ final class OverviewCache {
      */
     private static final int TTL_COST_FACTOR = 10;
 
-    private final Supplier<Overview> builder;
+    private final Function<Overview.Scope, Overview> builder;
     private final LongSupplier clockNs;
     private volatile @Nullable Overview last;
     private volatile boolean isRefreshing;
 
-    OverviewCache(final Supplier<Overview> builder) {
+    OverviewCache(final Function<Overview.Scope, Overview> builder) {
         this(builder, System::nanoTime);
     }
 
-    OverviewCache(final Supplier<Overview> builder, final LongSupplier clockNs) {
+    OverviewCache(final Function<Overview.Scope, Overview> builder, final LongSupplier clockNs) {
         this.builder = builder;
         this.clockNs = clockNs;
     }
 
-    Route route(final Function<Overview, Answer> part) {
-        return Route.slow(request -> withAgeHeader(current(), part)).unless(request -> {
-            final Overview cached = cached(isRefreshing ? MAX_TTL_NS : 0);
+    Route route(final Overview.Scope scope, final Function<Overview, Answer> part) {
+        return Route.slow(request -> withAgeHeader(current(scope), part)).unless(request -> {
+            final Overview cached = cached(scope, isRefreshing ? MAX_TTL_NS : 0);
             return cached == null ? null : withAgeHeader(cached, part);
         });
     }
@@ -48,23 +47,23 @@ final class OverviewCache {
                 .with("Age", Long.toString(TimeUnit.NANOSECONDS.toSeconds(clockNs.getAsLong() - overview.readNs())));
     }
 
-    private @Nullable Overview cached(final long graceNs) {
+    private @Nullable Overview cached(final Overview.Scope scope, final long graceNs) {
         final Overview cached = last;
-        if (cached == null) {
+        if (cached == null || !cached.covers(scope)) {
             return null;
         }
         final long lifeNs = cached.costNs() + Math.clamp(TTL_COST_FACTOR * cached.costNs(), MIN_TTL_NS, MAX_TTL_NS);
         return clockNs.getAsLong() - cached.readNs() < lifeNs + graceNs ? cached : null;
     }
 
-    private synchronized Overview current() {
-        final Overview cached = cached(0);
+    private synchronized Overview current(final Overview.Scope scope) {
+        final Overview cached = cached(scope, 0);
         if (cached != null) {
             return cached;
         }
         isRefreshing = true;
         try {
-            final Overview made = builder.get();
+            final Overview made = builder.apply(scope);
             last = made;
             return made;
         } finally {

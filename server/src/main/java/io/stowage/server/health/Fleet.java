@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The chunks, nodes and pools of a cluster, with lookup by ID and display names. */
+/** All or some of the chunks, nodes and pools of a cluster, with lookup by ID and display names. */
 public final class Fleet {
     /** An empty inventory, used when the chunks, nodes and pools have not been queried. */
     public static final Fleet NONE = new Fleet(List.of(), List.of(), List.of());

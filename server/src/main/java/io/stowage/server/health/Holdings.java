@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  *
  * @param ems the totals of each extent manager; empty if the server is too old to report them.
  * @param chunks the contents of those chunks that are not empty, by ID.
- * @param unexplained the chunks with segments that no table accounts for.
+ * @param unexplained includes those of the chunks that have segments which no table accounts for.
  */
 public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks, Set<Integer> unexplained) {
     /** The value when no lost or draining chunk holds anything. */
@@ -39,7 +39,8 @@ public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks, Set<
                 .map(ChunkRow::chunk)
                 .collect(Collectors.toSet());
         final Map<Integer, Contents> chunks = new HashMap<>();
-        for (final SpaceRow row : leaving.isEmpty() ? List.<SpaceRow>of() : state.space()) {
+        for (final SpaceRow row :
+                leaving.isEmpty() ? List.<SpaceRow>of() : state.problems().space()) {
             final Contents contents = new Contents(
                     row.segments(),
                     row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() + row.prefetched());
@@ -50,7 +51,7 @@ public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks, Set<
         return new Holdings(
                 state.holdings(),
                 chunks,
-                leaving.isEmpty() ? Set.of() : state.safety().unexplained().keySet());
+                leaving.isEmpty() ? Set.of() : Set.copyOf(state.problems().unexplainedChunks()));
     }
 
     Contents on(final ChunkRow chunk) {

@@ -14,10 +14,7 @@ import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.client.blocking.UsableRoomRow;
-import io.stowage.codecs.ChunksReplyDecoder;
-import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
-import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.MemberStatus;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param safety the failures that the data survives.
  * @param tiers each pool's tiers and their modes.
  * @param degradedDisks the chunks with a degraded disk or link.
- * @param fleet all chunks, nodes and pools; {@link Fleet#NONE} if no finding needs them.
+ * @param fleet all pools, and at least the chunks and nodes that the findings need.
  */
 public record Observation(
         ClusterStatus status,
@@ -77,27 +74,17 @@ public record Observation(
      * probe, because the state does not show which members are running.
      */
     public static Observation of(final BlockingQueries server, final List<MemberAnswer> members) {
-        final BlockingQueries state = server.ignoringLicence();
+        final BlockingQueries state = server.ignoringLicence().cached();
         final long queriedMs = System.currentTimeMillis();
         final ClusterStatus status = state.status();
         final long skewMs = Math.max(queriedMs - status.timeMs(), status.timeMs() - System.currentTimeMillis());
-        // List all chunks only if something is wrong, because thousands of rows take time.
         final List<LossRow> losses = state.worstLosses();
         final List<TroubleRow> faults = state.troubles();
         final List<ConfigRow> config = state.config();
         final ExtentSize extent = ExtentSize.of(config);
         final Moves moves = Moves.of(state, status, config);
         final List<DiskRow> degradedDisks = state.disks(true);
-        final boolean isHealthy = faults.stream().allMatch(Observation::needsNoNames)
-                && status.healthy() == status.chunks()
-                && status.isolated() == 0
-                && degradedDisks.isEmpty()
-                && losses.stream().allMatch(loss -> loss.missingBytes() == 0)
-                && status.removing() == 0
-                && moves.blocked().isEmpty()
-                && state.readChunks(row -> hasUncountedProblem(row, extent) ? row.chunk() : null)
-                        .isEmpty();
-        final Fleet fleet = isHealthy ? Fleet.NONE : Fleet.of(state);
+        final Fleet fleet = FleetExcerpt.of(state, moves);
         final List<HeadroomRow> headroom = state.headroom();
         final DataSafety safety = DataSafety.of(state, headroom);
         return new Observation(
@@ -106,7 +93,7 @@ public record Observation(
                 state.licence(),
                 headroom,
                 losses,
-                status.disconnected() == 0 ? List.of() : state.silentChunks(),
+                status.disconnected() == 0 ? List.of() : state.problems().silentChunks(),
                 state.emsThatOweReports(),
                 faults,
                 members,
@@ -124,23 +111,6 @@ public record Observation(
                 TierState.of(state, safety),
                 degradedDisks,
                 fleet);
-    }
-
-    /**
-     * Returns whether a chunk reports an error or is too small for an extent. The cluster's status totals count such
-     * chunks as healthy.
-     */
-    private static boolean hasUncountedProblem(final ChunksReplyDecoder.RowsDecoder chunk, final ExtentSize extent) {
-        return chunk.health() == Health.WARNING || extent.exceeds(chunk.capacityBytes(), chunk.performanceBytes());
-    }
-
-    private static boolean needsNoNames(final TroubleRow fault) {
-        return fault.kind() == TroubleKind.SECRET_REFUSED
-                || fault.kind() == TroubleKind.NO_SECRETS
-                || fault.kind() == TroubleKind.CERTIFICATE_ENDS
-                || fault.kind() == TroubleKind.CA_EXPIRES
-                || fault.kind() == TroubleKind.CLIENT_CERTIFICATE_EXPIRES
-                || fault.kind() == TroubleKind.RELOAD_FAILED;
     }
 
     /**
@@ -199,7 +169,7 @@ public record Observation(
 
     /** Returns an observation that includes all chunks and nodes, querying them if this one does not. */
     public Observation withFleet(final BlockingQueries state) {
-        return fleet != Fleet.NONE
+        return fleet.chunks().size() >= status.chunks() && fleet.nodes().size() >= status.nodes()
                 ? this
                 : new Observation(
                         status,

@@ -6,7 +6,9 @@ import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.ThinSpaceRow;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.ThinLimit;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.state.ConfigTable;
 import java.util.ArrayList;
@@ -33,6 +35,28 @@ public record ThinSpace(
     private static final long ALL_PPM = 1_000_000;
 
     static List<ThinSpace> of(
+            final BlockingQueries state,
+            final List<HeadroomRow> headroom,
+            final List<LossRow> losses,
+            final List<ConfigRow> config) {
+        final List<ThinSpaceRow> totals = state.thinSpace();
+        return totals.size() < headroom.size()
+                ? fromListings(state, headroom, losses, config)
+                : totals.stream()
+                        .filter(row -> row.limit() != ThinLimit.NONE)
+                        .map(ThinSpace::fromTotals)
+                        .toList();
+    }
+
+    private static ThinSpace fromTotals(final ThinSpaceRow row) {
+        final ConfigKey limit =
+                row.limit() == ThinLimit.WATERMARK ? ConfigKey.THIN_WATERMARK_PPM : ConfigKey.OVERSUBSCRIPTION_PPM;
+        return new ThinSpace(
+                row.pool(), row.tier(), limit, row.limitPpm(), row.usedBytes(), row.usableBytes(), row.newBytes());
+    }
+
+    /** Computes the totals for a server before version 0.7, which does not report them. */
+    private static List<ThinSpace> fromListings(
             final BlockingQueries state,
             final List<HeadroomRow> headroom,
             final List<LossRow> losses,

@@ -64,6 +64,11 @@ public record WorstLoss(HeadroomRow headroom, LossRow loss, Fleet fleet, boolean
                 && (hostCount() <= loss.widest() || loss.missingBytes() >= headroom.allocatedBytes());
     }
 
+    /** Returns whether {@link #needsWarning} depends on all chunks of the pool, which then has only a few usable hosts. */
+    boolean needsWholePool() {
+        return !isFullyRebuildable() && hostCount() <= loss.widest();
+    }
+
     /**
      * Returns whether to warn that the worst loss of a failure domain could not be fully rebuilt. False if it could be,
      * or if the pool by design has no spare node or chunk to rebuild on, as with three nodes and three replicas.

@@ -28,6 +28,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -279,16 +281,9 @@ class AllStatesTest {
      * single quotes in place of double quotes.
      */
     static final class Site implements AutoCloseable {
-        private final EngineTarget engine = new EngineTarget(new Limits(32, 32, 2, 64, 4, 64, 64, 64), false);
-        private final ScenarioRunner runner = new ScenarioRunner(engine);
-        final BlockingQueries queries = BlockingQueries.over((frame, length) -> {
-            new CommandHeaderEncoder()
-                    .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
-                    .clusterHigh(engine.clusterHigh())
-                    .clusterLow(engine.clusterLow())
-                    .role(Role.OPERATOR);
-            return engine.exchange(frame, length);
-        });
+        private final EngineTarget engine;
+        private final ScenarioRunner runner;
+        final BlockingQueries queries = BlockingQueries.over(this::ask);
         private final int chunks;
         private final long bytes;
 
@@ -297,6 +292,17 @@ class AllStatesTest {
         }
 
         Site(final int chunks, final long bytes, final boolean firstSendsKeepalive) {
+            this(new Limits(32, 32, 2, 64, 4, 64, 64, 64), chunks, bytes, firstSendsKeepalive);
+        }
+
+        /** Creates a cluster without chunks. */
+        Site(final Limits limits) {
+            this(limits, 0, 0, true);
+        }
+
+        private Site(final Limits limits, final int chunks, final long bytes, final boolean firstSendsKeepalive) {
+            engine = new EngineTarget(limits, false);
+            runner = new ScenarioRunner(engine);
             this.chunks = chunks;
             this.bytes = bytes;
             for (int id = 1; id <= chunks; id++) {
@@ -307,6 +313,15 @@ class AllStatesTest {
                     keepAlive(id, bytes, false);
                 }
             }
+        }
+
+        DirectBuffer ask(final MutableDirectBuffer frame, final int length) {
+            new CommandHeaderEncoder()
+                    .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
+                    .clusterHigh(engine.clusterHigh())
+                    .clusterLow(engine.clusterLow())
+                    .role(Role.OPERATOR);
+            return engine.exchange(frame, length);
         }
 
         Site with(final Health health, final Isolation isolation, final AdminState admin, final ManagerState manager) {

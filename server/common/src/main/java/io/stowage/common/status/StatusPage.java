@@ -74,7 +74,9 @@ public final class StatusPage {
                                 .with("movedBytes", row.movedBytes())
                                 .with("leftBytes", row.toMoveBytes() + row.underWayBytes()))
                         .toList());
-        return Page.of(json, text(observation, stranded(operator, usable), features, diagnosis, maintained));
+        return Page.of(
+                json,
+                text(observation, stranded(observation.fleet().nodes(), usable), features, diagnosis, maintained));
     }
 
     /** Returns whether every member that reports requires encryption; null for a standalone server. Members before 0.5 do not report, and cannot encrypt. */
@@ -96,9 +98,7 @@ public final class StatusPage {
      * Describes, for each pool and tier in {@code usable}, the free space on one node that is unusable because the
      * other nodes are too full; an empty string where there is none to report.
      */
-    private static List<String> stranded(final BlockingQueries operator, final List<UsableRoomRow> usable) {
-        final List<NodeRow> nodes =
-                usable.stream().allMatch(row -> row.strandedNode() == 0) ? List.of() : operator.nodes();
+    private static List<String> stranded(final List<NodeRow> nodes, final List<UsableRoomRow> usable) {
         return usable.stream()
                 .map(row -> HeadroomText.stranded(
                         row,

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class StatusSnapshot {
     private final BlockingQueries state;
     private final Observation observation;
-    private final Observation withFleet;
+    private @Nullable Observation withFleet;
 
     /**
      * Queries the cluster's current state. The members' responses are passed in, because the engine does not know which
@@ -47,7 +47,6 @@ public final class StatusSnapshot {
     public StatusSnapshot(final BlockingQueries state, final List<MemberAnswer> members) {
         this.state = state;
         observation = Observation.of(state, members);
-        withFleet = observation.withFleet(state);
     }
 
     /** Returns the full diagnosis, as {@code stowage health} shows it. */
@@ -77,9 +76,27 @@ public final class StatusSnapshot {
         return Json.object("member", id, "status", status == null ? null : MemberText.of(status));
     }
 
-    /** Returns the inventory with all chunks and nodes. */
+    /** Returns the inventory with all chunks and nodes. The first call lists them. */
     public Fleet fleet() {
-        return withFleet.fleet();
+        return withFleet().fleet();
+    }
+
+    /** Returns an inventory that suffices to name the chunks, nodes and racks that the findings affect. */
+    public Fleet affected() {
+        final Fleet some = observation.fleet();
+        final long racks = some.nodes().stream()
+                .map(node -> List.of(node.zone(), node.rack()))
+                .distinct()
+                .count();
+        // If several nodes of a rack are affected, only its other nodes show whether the whole rack is.
+        return racks == some.nodes().size() ? some : new Fleet(some.chunks(), state.nodes(), List.copyOf(some.pools()));
+    }
+
+    private Observation withFleet() {
+        if (withFleet == null) {
+            withFleet = observation.withFleet(state);
+        }
+        return withFleet;
     }
 
     /**
@@ -175,7 +192,7 @@ public final class StatusSnapshot {
     public List<Map<String, @Nullable Object>> moves() {
         final List<Map<String, @Nullable Object>> moves = new ArrayList<>();
         if (MissingSegments.of(observation).segments() > 0) {
-            final Recovery recovery = Recovery.of(state, withFleet);
+            final Recovery recovery = Recovery.of(state, withFleet());
             moves.add(move(
                     "Rebuild",
                     recovery.timeLeft(),

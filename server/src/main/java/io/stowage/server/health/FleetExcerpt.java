@@ -1,0 +1,110 @@
+package io.stowage.server.health;
+
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.SelectedQueries;
+import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.codecs.Selection;
+import io.stowage.codecs.TroubleKind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the chunks and nodes that the health findings need: those with problems, and the healthy ones that a finding
+ * names. A new finding that reads other rows must add them here.
+ */
+final class FleetExcerpt {
+    /** Beyond this many lookups, a full listing takes about as many queries even in the largest fleet. */
+    private static final int MAX_LOOKUPS = 256;
+
+    private final BlockingQueries state;
+    private final Map<Integer, ChunkRow> chunks = new LinkedHashMap<>();
+    private final Map<Integer, NodeRow> nodes = new LinkedHashMap<>();
+
+    private FleetExcerpt(final BlockingQueries state) {
+        this.state = state;
+    }
+
+    /** Queries the excerpt. {@code state} should be {@link BlockingQueries#cached}, because the caller needs the same replies. */
+    static Fleet of(final BlockingQueries state, final Moves moves) {
+        final List<TroubleRow> faults = state.troubles();
+        if (faults.stream().anyMatch(FleetExcerpt::needsAllChunks)
+                || !moves.blocked().isEmpty()) {
+            return Fleet.of(state);
+        }
+        final FleetExcerpt excerpt = new FleetExcerpt(state);
+        excerpt.addChunks(state.problems());
+        if (!excerpt.chunks.isEmpty()) {
+            excerpt.addNodes(state.problems().nodes());
+        }
+        faults.forEach(fault -> excerpt.addChunk(chunkOf(fault)));
+        excerpt.addWorstLosses();
+        excerpt.addMissingNodes();
+        return new Fleet(List.copyOf(excerpt.chunks.values()), List.copyOf(excerpt.nodes.values()), state.pools());
+    }
+
+    private static boolean needsAllChunks(final TroubleRow fault) {
+        return fault.kind() == TroubleKind.STATE_RESTORED || fault.kind() == TroubleKind.NODE_NEEDED;
+    }
+
+    /** Returns the ID of the chunk that a fault names, or 0. */
+    private static int chunkOf(final TroubleRow fault) {
+        return switch (fault.kind()) {
+            case DISK_GONE, REGISTRATION_REFUSED, CAPACITY_UNLICENSED -> fault.subject();
+            case DISK_FAULT -> (int) fault.found();
+            default -> 0;
+        };
+    }
+
+    private void addWorstLosses() {
+        final List<LossRow> losses = state.worstLosses();
+        final boolean areNodesApart = MinSpread.isNode(state.config());
+        for (final HeadroomRow tier : state.headroom()) {
+            final @Nullable WorstLoss worst = WorstLoss.of(tier, losses, Fleet.NONE, areNodesApart);
+            if (worst == null || worst.isFullyRebuildable()) {
+                continue;
+            }
+            if (worst.needsWholePool()) {
+                addChunks(state.selected(Selection.POOL, tier.pool()));
+            }
+            addChunk(worst.loss().chunk());
+        }
+    }
+
+    /** Adds the nodes with stranded space, and those of chunks that are healthy or have recovered since they were listed. */
+    private void addMissingNodes() {
+        final List<Integer> missing = Stream.concat(
+                        chunks.values().stream().map(ChunkRow::node),
+                        state.usableRoom().stream().map(UsableRoomRow::strandedNode))
+                .filter(node -> node != 0 && !nodes.containsKey(node))
+                .distinct()
+                .toList();
+        if (missing.size() > MAX_LOOKUPS) {
+            addNodes(state.nodes());
+        } else {
+            missing.forEach(
+                    node -> addNodes(state.selected(Selection.NODE, node).nodes()));
+        }
+    }
+
+    private void addChunk(final int id) {
+        if (id != 0 && !chunks.containsKey(id)) {
+            addChunks(state.selected(Selection.CHUNK, id));
+        }
+    }
+
+    private void addChunks(final SelectedQueries selected) {
+        selected.chunks().forEach(chunk -> chunks.putIfAbsent(chunk.chunk(), chunk));
+    }
+
+    private void addNodes(final List<NodeRow> rows) {
+        rows.forEach(node -> nodes.putIfAbsent(node.node(), node));
+    }
+}
