@@ -33,6 +33,10 @@ public final class Abstention {
 
     public Abstention() {}
 
+    public boolean isOn() {
+        return isOn;
+    }
+
     /** Call in each duty cycle of the consensus module. */
     public void set(final ConsensusModule.Context module, final boolean abstains) {
         if (abstains != isOn) {

@@ -1,6 +1,8 @@
 package io.stowage.server.aeron;
 
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 
@@ -13,7 +15,7 @@ final class AeronFields {
         try {
             Object value = owner;
             for (final String name : path) {
-                value = field(value, name).get(value);
+                value = field(value.getClass(), name).get(value);
             }
             return value;
         } catch (final ReflectiveOperationException e) {
@@ -23,23 +25,42 @@ final class AeronFields {
 
     static void set(final Object owner, final String name, final Object value) {
         try {
-            field(owner, name).set(owner, value);
+            field(owner.getClass(), name).set(owner, value);
         } catch (final ReflectiveOperationException e) {
             throw unsupported(e);
         }
     }
 
-    static VarHandle intField(final String className, final String name) {
+    static VarHandle handle(final String className, final String name) {
         try {
-            final Class<?> type = Class.forName(className);
-            return MethodHandles.privateLookupIn(type, MethodHandles.lookup()).findVarHandle(type, name, int.class);
+            return handle(Class.forName(className), name);
+        } catch (final ClassNotFoundException e) {
+            throw unsupported(e);
+        }
+    }
+
+    static VarHandle handle(final Class<?> owner, final String name) {
+        try {
+            final Field field = field(owner, name);
+            return MethodHandles.privateLookupIn(field.getDeclaringClass(), MethodHandles.lookup())
+                    .unreflectVarHandle(field);
         } catch (final ReflectiveOperationException e) {
             throw unsupported(e);
         }
     }
 
-    private static Field field(final Object owner, final String name) throws NoSuchFieldException {
-        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+    /** Returns a private method, bound to its owner. */
+    static MethodHandle method(final Object owner, final String name, final MethodType type) {
+        try {
+            return MethodHandles.privateLookupIn(owner.getClass(), MethodHandles.lookup())
+                    .bind(owner, name, type);
+        } catch (final ReflectiveOperationException e) {
+            throw unsupported(e);
+        }
+    }
+
+    private static Field field(final Class<?> owner, final String name) throws NoSuchFieldException {
+        for (Class<?> type = owner; type != null; type = type.getSuperclass()) {
             for (final Field field : type.getDeclaredFields()) {
                 if (field.getName().equals(name)) {
                     field.setAccessible(true);

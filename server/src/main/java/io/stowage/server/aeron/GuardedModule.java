@@ -15,10 +15,12 @@ public final class GuardedModule {
             final ConsensusModule.Context context,
             final TermGuard terms,
             final MemberEncryption encryption,
-            final LeaderPacing pacing) {
+            final LeaderPacing pacing,
+            final Consumer<ConsensusModule> onLaunch) {
         return launch(context, module -> {
             terms.onLaunch(ReportedPositions.of(module));
             pacing.install(module);
+            onLaunch.accept(module);
             if (encryption.isEnabled()) {
                 MessageGuard.install(module, encryption);
             }

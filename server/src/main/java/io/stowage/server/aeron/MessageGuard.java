@@ -33,7 +33,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 final class MessageGuard {
     private static final VarHandle RESPONSE_STREAM =
-            AeronFields.intField("io.aeron.cluster.ClusterSession", "responseStreamId");
+            AeronFields.handle("io.aeron.cluster.ClusterSession", "responseStreamId");
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
     /** Every message that is allowed has at least two longs, and they include the field that is checked. */
     private static final int MIN_LENGTH = BODY + 2 * Long.BYTES;

@@ -211,6 +211,9 @@ public class DrainingReceiveEndpoint extends ReceiveChannelEndpoint {
             activity.onReceived(header.streamId());
         } else if (revokesCatchUpReplay(header, buffer, length)) {
             return length;
+        } else if (header.streamId() == LOG_STREAM && DataHeaderFlyweight.isEndOfStream(buffer)) {
+            // The election after a hand-over begins when the archive has seen the end of the log.
+            activity.onLogEnded();
         }
         return super.onDataPacket(header, buffer, length, source, transportIndex);
     }

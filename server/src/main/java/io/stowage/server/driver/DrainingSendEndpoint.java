@@ -100,6 +100,12 @@ public class DrainingSendEndpoint extends IsolatingSendEndpoint {
     }
 
     @Override
+    public void registerForSend(final NetworkPublication publication) {
+        super.registerForSend(publication);
+        activity.onPublication(publication);
+    }
+
+    @Override
     public void unregisterForSend(final NetworkPublication publication) {
         heartbeats.forget(publication.sessionId());
         super.unregisterForSend(publication);

@@ -1,6 +1,7 @@
 package io.stowage.server.driver;
 
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
 import java.nio.MappedByteBuffer;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -21,6 +22,12 @@ public interface DriverIdleStrategy extends IdleStrategy {
     default void onSent(final int streamId) {
         onActivity();
     }
+
+    /** Reports a new outgoing stream. */
+    default void onPublication(final NetworkPublication publication) {}
+
+    /** Reports that the leader has closed its log. */
+    default void onLogEnded() {}
 
     /** Reports that data could not be sent, or was lost, so the driver should soon run again. */
     default void onRetryDue() {}

@@ -5,7 +5,9 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.NetworkPublication;
 import io.stowage.server.aeron.DriverInternals;
+import io.stowage.server.aeron.PublicationTimers;
 import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.lifecycle.Sleeper;
 import io.stowage.server.lifecycle.Wakeups;
@@ -59,6 +61,7 @@ public final class DriverScheduler implements DriverIdleStrategy {
     private final Sleeper sleeper;
     private final int backgroundStream;
     private final HeartbeatTimes heartbeats = new HeartbeatTimes(System.nanoTime());
+    private final PublicationTimers timers = new PublicationTimers();
     private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable DriverInternals driver;
 
@@ -98,6 +101,20 @@ public final class DriverScheduler implements DriverIdleStrategy {
     @Override
     public void onActivity() {
         hasTraffic = true;
+    }
+
+    public PublicationTimers timers() {
+        return timers;
+    }
+
+    @Override
+    public void onPublication(final NetworkPublication publication) {
+        timers.onAdded(publication, System.nanoTime());
+    }
+
+    @Override
+    public void onLogEnded() {
+        wakeups.onControlActivity();
     }
 
     @Override
@@ -146,6 +163,8 @@ public final class DriverScheduler implements DriverIdleStrategy {
             lock.lock();
             isLendable = true;
         }
+        // An election is control activity, so this thread runs the driver then.
+        hasSent |= timers.poll(System.nanoTime());
         final boolean wasSending = hasSent;
         sendBurst(running);
         wakeReaders(running);

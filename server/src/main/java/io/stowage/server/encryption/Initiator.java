@@ -22,6 +22,10 @@ public final class Initiator {
     /** Forged retries can cause this many handshakes at once, and then one for each {@link #HANDSHAKE_COST_NS}. */
     static final int HANDSHAKE_BURST = 8;
 
+    /** A follower opens its port for a new log just after the leader's first hello, so the first ones follow quickly. */
+    private static final int QUICK_HELLOS = 100;
+
+    private static final long QUICK_HELLO_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final int INITIATIONS_UNTIL_REFUSED = 16;
     private static final long HANDSHAKE_COST_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /** Limits the X25519 operations that forged responses cause between two initiations. */
@@ -39,6 +43,7 @@ public final class Initiator {
     private long helloNs;
     private long initiationNs;
     private long budgetNs;
+    private int quickHellosLeft = QUICK_HELLOS;
     private int failedResponses;
     private int unansweredInitiations;
     private boolean mayBeBackup;
@@ -93,7 +98,8 @@ public final class Initiator {
         recent.add(plain, nowNs);
         if (encryption.isEnabled()
                 && (session == null || session.needsRekey(nowNs))
-                && nowNs - helloNs >= RETRY_INTERVAL_NS) {
+                && nowNs - helloNs >= (quickHellosLeft > 0 ? QUICK_HELLO_INTERVAL_NS : RETRY_INTERVAL_NS)) {
+            quickHellosLeft = Math.max(0, quickHellosLeft - 1);
             helloNs = nowNs;
             socket.send(
                     EnvelopeLayout.allocate(token, EnvelopeLayout.HELLO, 0, EnvelopeLayout.COOKIE_LENGTH)
@@ -167,6 +173,7 @@ public final class Initiator {
             attempt = begin(prefix, owner);
         }
         encryption.onInitiation();
+        quickHellosLeft = 0;
         unansweredInitiations++;
         failedResponses = 0;
         initiationNs = encryption.nowNs();

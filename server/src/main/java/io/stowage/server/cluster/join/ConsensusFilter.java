@@ -181,7 +181,8 @@ final class ConsensusFilter implements DatagramFilter {
                         state,
                         isPeer ? names.list() : ListedHosts.NONE,
                         isPeer ? duplicateOf(query.state(), source.getAddress()) : "",
-                        own.offer)
+                        own.offer,
+                        abstention.isOn())
                 .encode();
     }
 

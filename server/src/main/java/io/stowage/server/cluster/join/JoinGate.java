@@ -29,8 +29,10 @@ import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.lifecycle.ResourceStack;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -161,6 +163,16 @@ public final class JoinGate implements AutoCloseable {
         return filter.abstention();
     }
 
+    /** Returns whether another member's last reply said that it leaves elections to the others. */
+    public boolean abstains(final int other) {
+        return Objects.requireNonNull(watch).probe.abstains(other);
+    }
+
+    /** Opens a probe of another member's consensus port. */
+    public LivenessProbe newProbe(final InetSocketAddress consensusPort) throws IOException {
+        return new LivenessProbe(Objects.requireNonNull(watch).probe.address(), consensusPort, encryption, own::get);
+    }
+
     public StateFetch newFetch() {
         return new StateFetch(ctx, own, names, Objects.requireNonNull(watch).probe);
     }
@@ -242,8 +254,9 @@ public final class JoinGate implements AutoCloseable {
     }
 
     /** Launches the consensus module with the safety checks in place. Its context must have an {@link #observer}. */
-    public ConsensusModule launch(final ConsensusModule.Context module, final LeaderPacing pacing) {
-        return GuardedModule.launch(module, terms, encryption, pacing);
+    public ConsensusModule launch(
+            final ConsensusModule.Context module, final LeaderPacing pacing, final Consumer<ConsensusModule> onLaunch) {
+        return GuardedModule.launch(module, terms, encryption, pacing, onLaunch);
     }
 
     /** Keeps the others from counting on this member while its consensus module closes. Does not block. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param token identifies a query, and is repeated in its reply.
  * @param duplicateAddress in a reply, the address of another process that recently used the requester's member ID; otherwise empty.
  * @param offer in a reply, the level and limits with which the member would start a new cluster; null if it needs feature level 1.
+ * @param abstains in a reply, whether the member is no candidate for now.
  */
 record PeerMessage(
         boolean isReply,
@@ -35,7 +36,8 @@ record PeerMessage(
         PeerState state,
         ListedHosts hosts,
         String duplicateAddress,
-        @Nullable InitialRules offer) {
+        @Nullable InitialRules offer,
+        boolean abstains) {
     static final int MAX_LENGTH = 8 << 10;
 
     /** The Aeron header: frame length 0, version 0, no flags, and the extension type. */
@@ -43,13 +45,22 @@ record PeerMessage(
 
     private static final int MAGIC = 0x53_54_50_31;
 
+    private static final int REPLY_FLAG = 1;
+
+    /** Earlier releases take a message with any flag for a reply, so a query has none. */
+    private static final int ABSTAINS_FLAG = 2;
+
+    static PeerMessage query(final long token, final PeerState state, final ListedHosts hosts) {
+        return new PeerMessage(false, token, state, hosts, "", null, false);
+    }
+
     @SuppressWarnings("EnumOrdinal")
     ByteBuffer encode() {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeLong(HEADER);
             out.writeInt(MAGIC);
-            out.writeBoolean(isReply);
+            out.writeByte((isReply ? REPLY_FLAG : 0) | (abstains ? ABSTAINS_FLAG : 0));
             out.writeLong(token);
             out.writeInt(state.member());
             out.writeLong(state.identity().cluster().getMostSignificantBits());
@@ -89,7 +100,7 @@ record PeerMessage(
             if (in.readLong() != HEADER || in.readInt() != MAGIC) {
                 return null;
             }
-            final boolean isReply = in.readBoolean();
+            final int flags = in.readUnsignedByte();
             final long token = in.readLong();
             final int member = in.readInt();
             final ClusterIdentity identity =
@@ -117,7 +128,14 @@ record PeerMessage(
             final int level = in.available() == 0 ? FeatureLevel.V0_6 : in.readUnsignedShort();
             final InitialRules offer = limits == null ? null : new InitialRules(level, limits);
 
-            return new PeerMessage(isReply, token, state, new ListedHosts(generation, hosts), duplicate, offer);
+            return new PeerMessage(
+                    flags != 0,
+                    token,
+                    state,
+                    new ListedHosts(generation, hosts),
+                    duplicate,
+                    offer,
+                    (flags & ABSTAINS_FLAG) != 0);
         } catch (final IOException | IndexOutOfBoundsException malformed) {
             return null;
         }

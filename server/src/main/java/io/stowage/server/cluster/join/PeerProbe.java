@@ -86,15 +86,14 @@ final class PeerProbe implements AutoCloseable {
         }
         final long startNs = System.nanoTime();
         final long token = (startNs + tokenOffset - 1) | 1;
-        final byte[] query = new PeerMessage(false, token, own, names.list(), "", null)
-                .encode()
-                .array();
+        final byte[] query =
+                PeerMessage.query(token, own, names.list()).encode().array();
         final ByteBuffer padded = ByteBuffer.allocate(Math.clamp(mtuLength, query.length, received.length));
         final boolean testsPaths = !own.hasLeader()
                 || smallRepliesInARow.isEmpty()
                 || Collections.max(smallRepliesInARow.values()) >= PATH_TEST_ROUNDS;
         if (testsPaths) {
-            padded.put(new PeerMessage(false, token - 1, own, names.list(), "", null).encode());
+            padded.put(PeerMessage.query(token - 1, own, names.list()).encode());
         }
         final Set<Integer> answered = new HashSet<>();
         int awaited = 0;
@@ -196,6 +195,11 @@ final class PeerProbe implements AutoCloseable {
     /** Returns the latest reply of each member, omitting those older than the maximum age. */
     List<PeerMessage> replies() {
         return replies.values().stream().filter(this::isCurrent).toList();
+    }
+
+    boolean abstains(final int member) {
+        final PeerMessage reply = replies.get(member);
+        return reply != null && reply.abstains();
     }
 
     List<PeerState> current() {

@@ -5,6 +5,7 @@ import io.stowage.codecs.MemberControlDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
 import io.stowage.server.cluster.session.ClusterReplies;
@@ -118,6 +119,7 @@ public final class LeadershipControl {
      * was when this member last became the leader.
      */
     public void lead() {
+        endMemberSessions();
         if (maintenance.shouldTransfer(engine)) {
             scheduleTransfer("it was elected while its node is in maintenance");
         }
@@ -146,6 +148,18 @@ public final class LeadershipControl {
         answer(engine.position());
         transfer.conclude();
         return 1;
+    }
+
+    /**
+     * A former leader cannot close the session that carried its chunks' commands. Each election restarts all session
+     * timeouts, so those would pile up while leaders change. A member that is just reporting a state hash retries.
+     */
+    private void endMemberSessions() {
+        for (int i = 0; i < sessions.size(); i++) {
+            if (sessions.at(i).role() == Role.MEMBER) {
+                replies.endLater(sessions.at(i));
+            }
+        }
     }
 
     private void scheduleTransfer(final String why) {

@@ -7,12 +7,14 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
+import io.aeron.cluster.service.ClusterMarkFile;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.FrameChecksums;
+import io.stowage.server.aeron.PublicationTimers;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.join.JoinGate;
@@ -36,6 +38,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.agrona.IoUtil;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -100,6 +103,10 @@ final class AeronContexts {
     private String logWindow() {
         final MediaDriver.Context started = Objects.requireNonNull(driver);
         return "|rcv-wnd=" + Math.max(started.initialWindowLength(), started.socketRcvbufLength() / 4);
+    }
+
+    PublicationTimers timers() {
+        return idle.timers();
     }
 
     AeronArchive.Context ownArchive() {
@@ -202,6 +209,15 @@ final class AeronContexts {
      */
     static void allowLocalIngress(final ConsensusModule.Context module) {
         module.isIpcIngressAllowed(module.electionStateCounter().get() != ElectionState.CLOSED.code());
+    }
+
+    /**
+     * Deletes the mark files of a closed service and consensus module. Aeron would copy their errors, which include every
+     * election, to new files at each rejoin. The member's own error log has the same entries.
+     */
+    void deleteCoreMarkFiles() {
+        IoUtil.deleteIfExists(new File(markFiles(), ClusterMarkFile.FILENAME));
+        IoUtil.deleteIfExists(new File(markFiles(), ClusterMarkFile.markFilenameForService(0)));
     }
 
     private File markFiles() {

@@ -93,6 +93,7 @@ public final class MemberAssembly implements AutoCloseable {
     /** A backlog of this size explains why a session does not open in time. */
     private static final long BUSY_BYTES = 64 << 10;
 
+    private static final int SMALLEST_FAULT_TOLERANT_SIZE = 3;
     private static final String CLUSTER = "cluster";
 
     private final ClusterMemberContext ctx;
@@ -110,6 +111,7 @@ public final class MemberAssembly implements AutoCloseable {
     private final MemberStatuses statuses = new MemberStatuses();
     private final LeadershipTransfer transfer = new LeadershipTransfer(this::wakeLifecycle);
     private final RelayLink relay = new RelayLink();
+    private final LeaderExitWatch exitWatch;
     private final Candidacy candidacy;
     private final LifecycleRunner lifecycle;
     private final MemberCore core = new MemberCore(this::launch);
@@ -157,6 +159,7 @@ public final class MemberAssembly implements AutoCloseable {
         });
         this.datagramListener = openDatagramListener(names);
         host.keep(gate);
+        this.exitWatch = host.keep(new LeaderExitWatch(ctx, names, gate, errors));
         final MemberWorkers workers =
                 host.keep(new MemberWorkers(ctx, gate, core, contexts::ownArchive, this::wakeLifecycle));
         this.candidacy = new Candidacy(ctx.elections().electionTimeoutNs());
@@ -196,6 +199,9 @@ public final class MemberAssembly implements AutoCloseable {
                     new MemberLeadership(this, host.keep(PeerWatch.start(ctx, errors))),
                     datagramListener == null ? null : new DoorHost.ChunkWay(datagramListener.link(), datagramListener),
                     relay);
+            if (ctx.members().size() >= SMALLEST_FAULT_TOLERANT_SIZE) {
+                exitWatch.start(Objects.requireNonNull(host.tls()).port());
+            }
         }
         logStart();
         lifecycle.runFirstSteps(ctx.members().size() == 1);
@@ -353,6 +359,7 @@ public final class MemberAssembly implements AutoCloseable {
         joined.keep(() -> host.summarise(engine));
         final Aeron client = joined.keep(ServiceClient.connect(
                 ctx.media().aeronDirectoryName(), ctx.media().wakeups(), errors));
+        contexts.deleteCoreMarkFiles();
         joined.keep(ClusteredServiceContainer.launch(contexts.container(
                         client, new StowageService(ctx, engine, limits, journal, Objects.requireNonNull(shared)))
                 .threadFactory(coreThreads())
@@ -361,17 +368,21 @@ public final class MemberAssembly implements AutoCloseable {
         joined.keep(gate::onLeft);
         joined.keep(candidacy::onLeft);
         final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition, relay);
+        final Failover failover = joined.keep(new Failover(ctx, exitWatch, gate::abstains, contexts.timers()));
         final ConsensusModule launched = joined.keep(gate.launch(
                 contexts.consensus(limits.rulesHash(), () -> memberProgress.position() > 0, gate, relay)
                         .clusterTimeConsumerSupplier(module -> new CatchUpBackoff(module)
+                                .andThen(time -> failover.onCycle(module))
                                 .andThen(time -> pacing.onCycle(module, time))
                                 .andThen(time -> AeronContexts.allowLocalIngress(module))
                                 .andThen(time -> applyCandidacy(module, time))
                                 .andThen(gate.observer(module, () -> statuses.flushNs(ctx.memberId()))))
                         .threadFactory(coreThreads())
+                        .random(failover.nominationDelays())
                         .errorHandler(gate::onConsensusError)
                         .terminationHook(this::onTerminated),
-                pacing));
+                pacing,
+                failover::onLaunch));
         ctx.media().wakeups().addOwnClient(launched.context().aeron());
         return launched;
     }

@@ -8,6 +8,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.aeron.PublicationTimers;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.service.StowageService;
 import io.stowage.server.cluster.status.StatusChannel;
@@ -49,6 +50,10 @@ final class MemberIdleStrategies {
                 && ctx.media().threadingMode() == ThreadingMode.SHARED) {
             wakeups.enable();
         }
+    }
+
+    PublicationTimers timers() {
+        return scheduler.timers();
     }
 
     MediaDriver.Context configure(final MediaDriver.Context driver) {

@@ -57,11 +57,13 @@ record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorH
         if (other == ctx.memberId() || !ctx.members().ids().contains(other)) {
             return "";
         }
-        final MemberEndpoints.Member theirs = ctx.members().member(other);
-        return theirs.host()
-                + ':'
-                + (theirs.port()
-                        + ownPort
-                        - ctx.members().member(ctx.memberId()).port());
+        return ctx.members().member(other).host() + ':' + tlsPortOf(ctx, other, ownPort);
+    }
+
+    static int tlsPortOf(final ClusterMemberContext ctx, final int other, final int ownPort) {
+        final MemberEndpoints members = ctx.members();
+        return members.member(other).port()
+                + ownPort
+                - members.member(ctx.memberId()).port();
     }
 }

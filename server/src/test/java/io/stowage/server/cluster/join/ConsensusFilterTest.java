@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -116,8 +117,7 @@ class ConsensusFilterTest {
 
     @Test
     void shouldIgnoreTruncatedQueriesAndSurviveDamagedOnes() {
-        final byte[] query = new PeerMessage(
-                        false, 42, stateOf(OURS).get(), new ListedHosts(3, Map.of(1, "beta")), "", null)
+        final byte[] query = PeerMessage.query(42, stateOf(OURS).get(), new ListedHosts(3, Map.of(1, "beta")))
                 .encode()
                 .array();
         final InetSocketAddress source = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
@@ -136,6 +136,26 @@ class ConsensusFilterTest {
                         .as("a reply to a reply")
                         .isNull();
             }
+        }
+    }
+
+    @Test
+    void shouldReplyWhetherItAbstains() {
+        final byte[] query = PeerMessage.query(42, stateOf(OURS).get(), ListedHosts.NONE)
+                .encode()
+                .array();
+        final InetSocketAddress source = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+        for (final boolean abstains : new boolean[] {true, false}) {
+            filter.abstention().set(new ConsensusModule.Context(), abstains);
+
+            final ByteBuffer bytes =
+                    Objects.requireNonNull(filter.reply(PORT, new UnsafeBuffer(query), query.length, source));
+
+            final byte[] copy = new byte[bytes.remaining()];
+            bytes.get(copy);
+            final PeerMessage reply = Objects.requireNonNull(PeerMessage.decode(copy, copy.length));
+            assertThat(reply.isReply()).isTrue();
+            assertThat(reply.abstains()).isEqualTo(abstains);
         }
     }
 

@@ -97,9 +97,8 @@ class ReusedAddressTest {
     }
 
     private void queryFrom(final String address) {
-        final byte[] query = new PeerMessage(false, 42, state(1).get(), ListedHosts.NONE, "", null)
-                .encode()
-                .array();
+        final byte[] query =
+                PeerMessage.query(42, state(1).get(), ListedHosts.NONE).encode().array();
         assertThat(filter.reply(
                         members.member(0).consensusPort(),
                         new UnsafeBuffer(query),
