@@ -47,6 +47,13 @@ public final class HeadroomMeasure {
     private final long[] sizes;
     private final long[] sorted;
     private final boolean[] isLost;
+
+    // By topology position. A measurement makes dozens of passes, which would be slow over the tables' rows.
+    private final long[] chunkSizes;
+    private final long[] chunkHeldBytes;
+    private final long[] chunkFreeBytes;
+    private final boolean[] takesSegments;
+
     private final int[] eligibleDomains = new int[LEVELS];
     private final int[] losable = new int[LEVELS];
     private final WorstDomain worst = new WorstDomain();
@@ -112,6 +119,10 @@ public final class HeadroomMeasure {
         order = index.order();
         sizes = new long[chunks.capacity()];
         sorted = new long[chunks.capacity()];
+        chunkSizes = new long[chunks.capacity()];
+        chunkHeldBytes = new long[chunks.capacity()];
+        chunkFreeBytes = new long[chunks.capacity()];
+        takesSegments = new boolean[chunks.capacity()];
         isLost = new boolean[chunks.capacity()];
         usableFreeSpace = new UsableCapacity(order, this::freeForNewAt);
         wholeExtentSpace = new UsableCapacity(order, this::wholeExtentBytesAt);
@@ -139,10 +150,10 @@ public final class HeadroomMeasure {
         sum(pool, tier);
         Arrays.fill(isLost, order.poolStart(pool), order.poolEnd(pool), false);
         for (int at = 0; at < LEVELS; at++) {
-            measureLevel(pool, tier, at);
+            measureLevel(pool, at);
         }
-        missingBytes = Math.max(0, heldBytes - fitting(pool, tier));
-        findWorst(pool, tier);
+        missingBytes = Math.max(0, heldBytes - fitting(pool));
+        findWorst(pool);
         final int width = placeableWidth(pool, tier);
         final long unstranded = width == 0 ? 0 : unstrandedBytes(pool, tier, width);
         final long left = width == 0 ? 0 : Math.clamp(left(pool, tier, width), 0, unstranded);
@@ -191,12 +202,17 @@ public final class HeadroomMeasure {
 
     private void sum(final int pool, final int tier) {
         capacityBytes = allocatedBytes = freeBytes = freeForNewBytes = 0;
-        for (int position = order.poolStart(pool); position < order.poolEnd(pool); position++) {
+        for (int i = order.poolStart(pool); i < order.poolEnd(pool); i++) {
+            final int position = order.inRowOrder(i);
             final int chunk = order.chunk(position);
+            chunkHeldBytes[position] = isGone(chunk) ? 0 : headroom.heldOn(chunk, tier);
+            chunkFreeBytes[position] = freeSpace(chunk, tier, false);
+            chunkSizes[position] = sizeAt(position, tier);
+            takesSegments[position] = takes(chunk, tier);
             capacityBytes += space.capacity(chunk, tier);
             allocatedBytes += space.allocated(chunk, tier);
             freeBytes += freeSpace(chunk, tier, true);
-            freeForNewBytes += freeSpace(chunk, tier, false);
+            freeForNewBytes += chunkFreeBytes[position];
         }
         heldBytes = headroom.held(pool, tier);
     }
@@ -213,7 +229,7 @@ public final class HeadroomMeasure {
     }
 
     private long freeForNewAt(final int position, final int tier) {
-        return freeSpace(order.chunk(position), tier, false);
+        return chunkFreeBytes[position];
     }
 
     private long wholeExtentBytesAt(final int position, final int tier) {
@@ -237,7 +253,7 @@ public final class HeadroomMeasure {
      * Collects the sizes of the failure domains of one level, and counts how many can take segments and how many could
      * be lost and rebuilt. {@code at} is 0 for chunks, or a {@link TopologyOrder} level plus one.
      */
-    private void measureLevel(final int pool, final int tier, final int at) {
+    private void measureLevel(final int pool, final int at) {
         int domains = 0;
         int end = 0;
         eligibleDomains[at] = 0;
@@ -248,13 +264,13 @@ public final class HeadroomMeasure {
             long size = 0;
             boolean takes = false;
             for (int position = start; position < end; position++) {
-                size += sizeAt(position, tier);
-                takes |= takes(order.chunk(position), tier);
+                size += chunkSizes[position];
+                takes |= takesSegments[position];
             }
             eligibleDomains[at] += takes ? 1 : 0;
             sizes[domains++] = size;
         }
-        losable[at] = matchesLevelBelow ? losable[at - 1] : countLosable(pool, tier, at, domains);
+        losable[at] = matchesLevelBelow ? losable[at - 1] : countLosable(pool, at, domains);
     }
 
     private int endOf(final int start, final int at) {
@@ -269,14 +285,14 @@ public final class HeadroomMeasure {
      * Returns how many of the {@code domains} failure domains of level {@code at} could be lost, largest first, with
      * all data still rebuilt on the rest.
      */
-    private int countLosable(final int pool, final int tier, final int at, final int domains) {
+    private int countLosable(final int pool, final int at, final int domains) {
         System.arraycopy(sizes, 0, sorted, 0, domains);
         Arrays.sort(sorted, 0, domains);
         int least = 0;
         int most = domains;
         while (least < most) {
             final int tried = (least + most + 1) / 2;
-            if (canLose(pool, tier, at, domains, tried)) {
+            if (canLose(pool, at, domains, tried)) {
                 least = tried;
             } else {
                 most = tried - 1;
@@ -290,7 +306,7 @@ public final class HeadroomMeasure {
      * Returns whether all data would fit, on enough hosts for the widest extent, after losing the {@code count} largest
      * of the {@code domains} failure domains of level {@code at}. The count must be at least 1.
      */
-    private boolean canLose(final int pool, final int tier, final int at, final int domains, final int count) {
+    private boolean canLose(final int pool, final int at, final int domains, final int count) {
         final long smallest = sorted[domains - count];
         int equal = 0;
         for (int i = domains - count; i < domains && sorted[i] == smallest; i++) {
@@ -304,10 +320,10 @@ public final class HeadroomMeasure {
             final boolean goes = size > smallest || (size == smallest && equal-- > 0);
             Arrays.fill(isLost, start, end, goes);
         }
-        return canBeRebuilt(pool, tier);
+        return canBeRebuilt(pool);
     }
 
-    private boolean canBeRebuilt(final int pool, final int tier) {
+    private boolean canBeRebuilt(final int pool) {
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
         long fitting = 0;
         int hosts = 0;
@@ -317,8 +333,8 @@ public final class HeadroomMeasure {
             long size = 0;
             boolean takes = false;
             for (int position = start; position < end; position++) {
-                size += isLost[position] ? 0 : sizeAt(position, tier);
-                takes |= !isLost[position] && takes(order.chunk(position), tier);
+                size += isLost[position] ? 0 : chunkSizes[position];
+                takes |= !isLost[position] && takesSegments[position];
             }
             fitting += Math.min(size, maxBytesPerHost());
             hosts += takes ? 1 : 0;
@@ -336,19 +352,19 @@ public final class HeadroomMeasure {
     }
 
     /** Finds, in one pass, the non-empty domain whose loss would leave the most data impossible to rebuild. */
-    private void findWorst(final int pool, final int tier) {
+    private void findWorst(final int pool) {
         worst.clear(RebuildHeadroom.Level.of(config.value(Setting.REBUILD_HEADROOM)));
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
-        final long fitting = fitting(pool, tier);
-        final boolean isOnEveryHost = cluster.level() >= FeatureLevel.V0_4 && hosts(pool, tier, nodesApart) <= widest;
+        final long fitting = fitting(pool);
+        final boolean isOnEveryHost = cluster.level() >= FeatureLevel.V0_4 && hosts(pool, nodesApart) <= widest;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = endOf(start, worst.level.ordinal() - 1);
-            final long held = held(start, end, tier);
-            final long beyond = heldBytes - fitting + fittingOn(start, end, tier, nodesApart);
+            final long held = held(start, end);
+            final long beyond = heldBytes - fitting + fittingOn(start, end, nodesApart);
             // Thin segments of one extent can differ in measured size, which the totals would mistake for space to
             // rebuild in.
-            final boolean hasNoHost = isOnEveryHost && (!nodesApart || coversItsNodes(start, end, tier));
+            final boolean hasNoHost = isOnEveryHost && (!nodesApart || coversItsNodes(start, end));
             worst.consider(start, held, hasNoHost ? Math.max(held, beyond) : beyond);
         }
     }
@@ -357,28 +373,27 @@ public final class HeadroomMeasure {
      * Returns the number of hosts (nodes or chunks) that hold data or have free space for rebuilds, ignoring chunks
      * that are disconnected, lost or assumed removed.
      */
-    private int hosts(final int pool, final int tier, final boolean nodesApart) {
+    private int hosts(final int pool, final boolean nodesApart) {
         int hosts = 0;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
-            hosts += size(start, end, tier) > 0 ? 1 : 0;
+            hosts += size(start, end) > 0 ? 1 : 0;
         }
         return hosts;
     }
 
-    private boolean coversItsNodes(final int from, final int to, final int tier) {
-        return size(order.start(from, TopologyOrder.NODE), order.end(to - 1, TopologyOrder.NODE), tier)
-                == size(from, to, tier);
+    private boolean coversItsNodes(final int from, final int to) {
+        return size(order.start(from, TopologyOrder.NODE), order.end(to - 1, TopologyOrder.NODE)) == size(from, to);
     }
 
-    private long fitting(final int pool, final int tier) {
+    private long fitting(final int pool) {
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
         long fitting = 0;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
-            fitting += Math.min(size(start, end, tier), maxBytesPerHost());
+            fitting += Math.min(size(start, end), maxBytesPerHost());
         }
         return fitting;
     }
@@ -387,22 +402,22 @@ public final class HeadroomMeasure {
      * Returns by how many bytes the pool's space for its existing data would shrink if the chunks of a position range
      * were lost. Each host counts for at most one segment of every extent.
      */
-    private long fittingOn(final int from, final int to, final int tier, final boolean nodesApart) {
+    private long fittingOn(final int from, final int to, final boolean nodesApart) {
         long fitting = 0;
         int end;
         for (int start = nodesApart ? order.start(from, TopologyOrder.NODE) : from; start < to; start = end) {
             end = nodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
-            final long size = size(start, end, tier);
-            final long lost = size(Math.max(start, from), Math.min(end, to), tier);
+            final long size = size(start, end);
+            final long lost = size(Math.max(start, from), Math.min(end, to));
             fitting += Math.min(size, maxBytesPerHost()) - Math.min(size - lost, maxBytesPerHost());
         }
         return fitting;
     }
 
-    private long size(final int from, final int to, final int tier) {
+    private long size(final int from, final int to) {
         long size = 0;
         for (int position = from; position < to; position++) {
-            size += sizeAt(position, tier);
+            size += chunkSizes[position];
         }
         return size;
     }
@@ -411,11 +426,10 @@ public final class HeadroomMeasure {
      * Returns the allocated bytes of the chunks in a position range, without incoming copies and data beyond capacity.
      * Skips chunks that are disconnected, lost or assumed removed.
      */
-    private long held(final int from, final int to, final int tier) {
+    private long held(final int from, final int to) {
         long held = 0;
         for (int position = from; position < to; position++) {
-            final int chunk = order.chunk(position);
-            held += isGone(chunk) ? 0 : headroom.heldOn(chunk, tier);
+            held += chunkHeldBytes[position];
         }
         return held;
     }
