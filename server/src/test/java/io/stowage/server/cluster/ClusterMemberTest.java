@@ -224,16 +224,16 @@ class ClusterMemberTest {
                 assertRefused(em, ResultCode.NOT_AUTHORISED, Reason.NONE);
                 assertThat(em.stateHash()).isNotZero();
 
-                // when: the extent manager sends queries without reading the replies
+                // when: the extent manager sends far more queries than its stream buffers, without reading the replies
                 final UnsafeBuffer query = em.frames.statusQuery();
                 int queryCount = 0;
-                while (queryCount < 5_000
+                while (queryCount < 20_000
                         && !em.isClosed()
                         && !Thread.currentThread().isInterrupted()) {
                     queryCount += em.offer(query) ? 1 : 0;
                 }
 
-                // then: the chunk's reply shows that all those queries were processed
+                // then: the chunk is still served
                 chunk.send(chunk.frames.statusQuery());
                 assertRefused(chunk, ResultCode.NOT_AUTHORISED, Reason.NONE);
                 em.awaitUntil(em::isClosed, "a client that does not poll keeps its session");
