@@ -9,10 +9,8 @@
 #include <poll.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <csignal>
 #include <cstdlib>
 #include <exception>
@@ -22,6 +20,7 @@
 #include <set>
 #include <stdexcept>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -149,7 +148,7 @@ public:
     Disk(const Disk &) = delete;
 
     [[nodiscard]] bool isStopped() const { return client_.state() == stowage::ChunkState::Stopped; }
-    [[nodiscard]] bool canProbe() const { return paths_ && presence_ != Presence::Gone; }
+    [[nodiscard]] bool canProbe() const { return paths_ && !isGone_; }
 
     void findPeersIfDue() {
         if (paths_->isToFind()) {
@@ -165,8 +164,6 @@ public:
     }
 
 private:
-    enum class Presence { NoIdentityYet, Present, Gone };
-
     stowage::ChunkClient::Context withCallbacks(stowage::ChunkClient::Context context) {
         if (paths_) {
             context.onPeers = [this](const std::vector<stowage::PeerAddress> &peers) { paths_->onPeers(peers); };
@@ -209,17 +206,30 @@ private:
         measurement.capacity = space_;
     }
 
-    /// The identity file disappears with the disk, also if an empty mount point remains.
+    /// Reports a disk that has left or was swapped. A daemon that serves data also passes each request through withOwnDisk().
     void checkPresence() {
-        if (access((directory_ + "/" + stowage::ChunkIdentity::kFile).c_str(), F_OK) == 0) {
-            presence_ = Presence::Present;
-        } else if (presence_ == Presence::Present && (errno == ENOENT || errno == ENOTDIR || errno == EIO)) {
-            presence_ = Presence::Gone;
-            warn("the disk is gone");
-            client_.diskGone(directory_ + " has lost its identity file");
-            if (paths_) {
-                paths_->onPeers({});
+        try {
+            client_.checkDisk();
+        } catch (const stowage::WrongDiskError &wrong) {
+            reportGone(wrong.what());
+        } catch (const std::system_error &failure) {
+            if (failure.code() == std::errc::io_error) {
+                reportGone(failure.what());
             }
+        } catch (const std::runtime_error &) {
+            // An identity file that is damaged or not stored yet does not show that the disk has left.
+        }
+    }
+
+    void reportGone(const std::string &reason) {
+        if (isGone_) {
+            return;
+        }
+        isGone_ = true;
+        warn("the disk is gone");
+        client_.diskGone(reason);
+        if (paths_) {
+            paths_->onPeers({});
         }
     }
 
@@ -229,7 +239,7 @@ private:
     const std::string prefix_;
     std::string health_;
     stowage::TierSpace space_;
-    Presence presence_ = Presence::NoIdentityYet;
+    bool isGone_ = false;
     std::optional<stowage::PathWatch> paths_;
     stowage::ChunkClient client_;
 };

@@ -54,6 +54,12 @@ void ChunkClient::completeMeasurement(Measurement measurement) {
 }
 void ChunkClient::findPeers() { driver_->protocol().findPeers(); }
 void ChunkClient::diskGone(const std::string &text) { driver_->protocol().diskGone(text); }
+void ChunkClient::checkDisk() const { driver_->checkDisk(); }
+void ChunkClient::withOwnDisk(const std::function<void()> &request) const {
+    checkDisk();
+    request();
+    checkDisk();
+}
 bool ChunkClient::isDiskGoneTold() const { return driver_->protocol().isDiskGoneTold(); }
 std::string ChunkClient::clusterId() const { return driver_->clusterId(); }
 ChunkState ChunkClient::state() const { return driver_->protocol().state(); }

@@ -6,6 +6,8 @@
 
 #include <stdexcept>
 
+#include <system_error>
+
 namespace stowage {
 namespace {
 
@@ -15,6 +17,31 @@ std::unique_ptr<ChunkSession> newChunkSession(const ChunkClient::Context &contex
         return context.connector->newSession(context, identity, listener);
     }
     return std::make_unique<Session>(context, identity, listener);
+}
+
+std::optional<ChunkIdentity> readIdentity(const std::string &directory) {
+    try {
+        return ChunkIdentity::read(directory);
+    } catch (const std::system_error &failure) {
+        if (failure.code() == std::errc::no_such_file_or_directory || failure.code() == std::errc::not_a_directory) {
+            throw WrongDiskError("there is no directory " + directory);
+        }
+        throw;
+    }
+}
+
+/// The address is not compared, because a disk keeps its identity when it moves.
+void requireSameChunk(const ChunkIdentity &own, const std::optional<ChunkIdentity> &found, const std::string &directory) {
+    if (!found) {
+        throw WrongDiskError(directory + " has lost its identity file");
+    }
+    if (found->clusterId != own.clusterId) {
+        throw WrongDiskError(directory + " is on a disk of another cluster, " + found->clusterId);
+    }
+    if (found->chunk != own.chunk) {
+        throw WrongDiskError(directory + " is on the disk of chunk " + std::to_string(found->chunk) + ", not of chunk " +
+                             std::to_string(own.chunk));
+    }
 }
 
 }  // namespace
@@ -56,12 +83,32 @@ void ChunkDriver::storeIdentity() {
         return;
     }
     try {
+        const std::optional<ChunkIdentity> found = readIdentity(context_.directory);
+        const bool isStillNew = stored_.chunk == 0 && !found;
+        // A write that failed in its last flush has already replaced the file.
+        if (!isStillNew && !(found == current)) {
+            requireSameChunk(stored_.chunk == 0 ? current : stored_, found, context_.directory);
+        }
         current.write(context_.directory);
+        const std::lock_guard<std::mutex> lock(storedMutex_);
         stored_ = current;
     } catch (const std::runtime_error &failure) {
         tell(context_.onTrouble, "cannot store the id of chunk " + std::to_string(current.chunk) + " (" + failure.what() +
-                                     "); check free space and permissions");
+                                     "); check the mount, free space and permissions");
     }
+}
+
+void ChunkDriver::checkDisk() const {
+    if (context_.directory.empty()) {
+        throw std::logic_error("the disk cannot be checked without ChunkClient::Context::directory");
+    }
+    std::unique_lock<std::mutex> lock(storedMutex_);
+    const ChunkIdentity own = stored_;
+    lock.unlock();
+    if (own.chunk == 0) {
+        throw std::runtime_error("the chunk's identity has not been stored in " + context_.directory + " yet");
+    }
+    requireSameChunk(own, readIdentity(context_.directory), context_.directory);
 }
 
 void ChunkDriver::onLost(const std::string &text) {

@@ -4,6 +4,8 @@
 #include "chunk_protocol.hpp"
 #include "chunk_session.hpp"
 
+#include <mutex>
+
 namespace stowage {
 
 /// Runs a ChunkProtocol in a session, and stores the chunk's identity on its disk.
@@ -21,6 +23,7 @@ public:
     [[nodiscard]] int descriptor() const { return session_->descriptor(); }
     [[nodiscard]] bool waitsToWrite() const { return session_->waitsToWrite(); }
     [[nodiscard]] std::string clusterId() const;
+    void checkDisk() const;
 
 private:
     void onOpen() override;
@@ -32,6 +35,8 @@ private:
     void storeIdentity();
 
     const ChunkClient::Context context_;
+    /// The polling thread changes stored_ under this mutex, because the daemon's request threads read it.
+    mutable std::mutex storedMutex_;
     ChunkIdentity stored_;
     Identity identity_;
     const std::unique_ptr<ChunkSession> session_;

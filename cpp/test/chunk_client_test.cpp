@@ -441,6 +441,43 @@ TEST(ChunkClient, ReportsThatItCannotStoreItsIdAndTriesAgainInTheNextSession) {
     EXPECT_TRUE(stowage::ChunkIdentity::read(disk.path).has_value());
 }
 
+TEST(ChunkClient, RunsRequestsOnlyOnItsOwnDisk) {
+    const ScratchDirectory disk;
+    Pair pair;
+    pair.context.directory = disk.path;
+    pair.run(1s);
+    const stowage::ChunkIdentity own = stowage::ChunkIdentity::read(disk.path).value();
+    int requests = 0;
+    const auto request = [&] { pair.client->withOwnDisk([&] { requests++; }); };
+
+    std::filesystem::remove_all(disk.path);
+    EXPECT_THROW(request(), stowage::WrongDiskError);
+    std::filesystem::create_directory(disk.path);
+    EXPECT_THROW(request(), stowage::WrongDiskError);
+    stowage::ChunkIdentity{own.clusterId, own.chunk + 1, own.ip, own.port}.write(disk.path);
+    EXPECT_THROW(request(), stowage::WrongDiskError);
+    stowage::ChunkIdentity{"00000000-0000-0001-0000-000000000002", own.chunk, own.ip, own.port}.write(disk.path);
+    EXPECT_THROW(request(), stowage::WrongDiskError);
+    EXPECT_EQ(requests, 0);
+
+    own.write(disk.path);
+    request();
+    EXPECT_EQ(requests, 1);
+    EXPECT_THROW(pair.client->withOwnDisk([&] { std::filesystem::remove_all(disk.path); }), stowage::WrongDiskError);
+}
+
+TEST(ChunkClient, KeepsTheIdentityOfADiskThatAppearedWhileItRegistered) {
+    const ScratchDirectory disk;
+    Pair pair;
+    pair.context.directory = disk.path;
+    pair.run(0s);
+    const stowage::ChunkIdentity foreign{"00000000-0000-0001-0000-000000000002", 3, "10.0.0.3", 10201};
+    foreign.write(disk.path);
+    pair.run(1s);
+    EXPECT_TRUE(stowage::ChunkIdentity::read(disk.path) == foreign);
+    EXPECT_TRUE(pair.troubles.at(0).find("another cluster") != std::string::npos);
+}
+
 TEST(ChunkClient, SendsNoKeepaliveAfterItsMeasurementFoundTheDiskGone) {
     Pair pair;
     pair.context.measure = [&](stowage::Measurement &) { pair.client->diskGone("pulled"); };

@@ -224,7 +224,17 @@ public:
     /// at startup, call this on a client without a directory before its first poll.
     void diskGone(const std::string &text);
 
-    /// Whether that report has been sent.
+    /// Runs a request on this thread, but only on the chunk's own disk. Pass every read, write, listing and deletion through it,
+    /// and reply only after it has returned. It calls checkDisk() before the request, and again afterwards, in case the disk was
+    /// unmounted meanwhile. Thread-safe.
+    void withOwnDisk(const std::function<void()> &request) const;
+
+    /// Reads the identity file, and throws WrongDiskError unless it names this chunk and its cluster. Throws another
+    /// std::runtime_error if the file is unreadable or damaged, or a new chunk has not stored it yet. Throws std::logic_error if the
+    /// context has no directory. Thread-safe.
+    void checkDisk() const;
+
+    /// Whether the report of diskGone() has been sent.
     [[nodiscard]] bool isDiskGoneTold() const;
 
     /// The cluster's UUID; all zeros while it is not known.

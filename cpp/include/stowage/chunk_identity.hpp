@@ -3,9 +3,15 @@
 
 #include <cstdint>
 #include <optional>
+#include <stdexcept>
 #include <string>
 
 namespace stowage {
+
+/// Thrown if a chunk's directory is missing, has no identity file, or is on the disk of another chunk or cluster.
+struct WrongDiskError : std::runtime_error {
+    using std::runtime_error::runtime_error;
+};
 
 /// What identifies a chunk's disk, which may be replaced, change its address, or come back. The Java SDK and the agent use the same
 /// file.

@@ -8,6 +8,8 @@ import io.stowage.client.chunk.ChunkProtocol;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
+import io.stowage.client.chunk.DiskRequest;
+import io.stowage.client.chunk.WrongDiskException;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.Role;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * fences (log positions that show how recent a measurement is), and reconnects automatically.
  *
  * <p>Call {@link #poll()} in a duty cycle, or run the client with an {@code AgentInvoker} or {@code AgentRunner}. Only
- * {@link #connect} blocks. Not thread-safe.
+ * {@link #connect} and the disk checks block. Not thread-safe, except for {@link #withOwnDisk} and {@link #checkDisk}.
  */
 public final class ChunkClient implements Agent, AutoCloseable {
     private final SessionLink link;
@@ -33,8 +35,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
     private final ChunkProtocol protocol;
     private final FrameHandler frameHandler = this::onFrame;
     private final ChunkRegistration registration;
-    private final @Nullable Path directory;
-    private @Nullable ChunkIdentity storedIdentity;
+    private final @Nullable IdentityFile identityFile;
     private UUID clusterId = new UUID(0, 0);
 
     private ChunkClient(
@@ -47,10 +48,9 @@ public final class ChunkClient implements Agent, AutoCloseable {
         link = new SessionLink(session, session.newIdentity(), new LinkListener(), deadline);
         listener = context.listener;
         this.registration = registration;
-        this.storedIdentity = storedIdentity;
-        directory = context.directory;
+        identityFile = context.directory == null ? null : new IdentityFile(context.directory, storedIdentity);
         protocol = new ChunkProtocol(context.settings, registration, link.identity(), context.probe, listener);
-        if (storedIdentity != null || directory != null) {
+        if (storedIdentity != null || identityFile != null) {
             protocol.register();
             if (storedIdentity != null
                     && (storedIdentity.port() != registration.port()
@@ -106,19 +106,50 @@ public final class ChunkClient implements Agent, AutoCloseable {
      * before the first keepalive under that id; a write failure goes to the error handler.
      */
     private void storeIdentity() {
-        final ChunkIdentity now = new ChunkIdentity(clusterId, chunk(), registration.ip(), registration.port());
-        if (directory == null || chunk() == 0 || now.equals(storedIdentity)) {
+        if (identityFile == null || chunk() == 0) {
             return;
         }
         try {
-            now.write(directory);
-            storedIdentity = now;
+            identityFile.store(new ChunkIdentity(clusterId, chunk(), registration.ip(), registration.port()));
         } catch (final IOException e) {
             link.context()
                     .errorHandler()
-                    .onError(new StowageException("cannot store the id of chunk " + chunk() + " in " + directory + " ("
-                            + e + "); check free space and permissions"));
+                    .onError(new StowageException("cannot store the id of chunk " + chunk() + " in "
+                            + identityFile.directory() + " (" + e + "); check the mount, free space and permissions"));
         }
+    }
+
+    /**
+     * Runs a request only on the chunk's own disk. Pass every read, write, listing and deletion through it, and reply
+     * only after it has returned. It calls {@link #checkDisk} before the request, and again afterwards, in case the disk
+     * was unmounted meanwhile. Thread-safe.
+     *
+     * @param request runs on this thread.
+     * @param <T> the type of its result.
+     * @return its result.
+     * @throws WrongDiskException if the disk is missing, or another one is in its place.
+     * @throws IOException if the request fails, or the disk cannot be identified.
+     * @throws IllegalStateException if the context has no {@linkplain Context#directory directory}.
+     */
+    public <T extends @Nullable Object> T withOwnDisk(final DiskRequest<T> request) throws IOException {
+        checkDisk();
+        final T result = request.run();
+        checkDisk();
+        return result;
+    }
+
+    /**
+     * Reads the identity file, and checks that it names this chunk and its cluster. Thread-safe.
+     *
+     * @throws WrongDiskException if the disk is missing, or another one is in its place; see {@link #diskGone}.
+     * @throws IOException if the file is unreadable or damaged, or a new chunk has not stored it yet.
+     * @throws IllegalStateException if the context has no {@linkplain Context#directory directory}.
+     */
+    public void checkDisk() throws IOException {
+        if (identityFile == null) {
+            throw new IllegalStateException("the disk cannot be checked without ChunkClient.Context.directory");
+        }
+        identityFile.check();
     }
 
     /**

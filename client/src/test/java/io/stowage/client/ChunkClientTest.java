@@ -1,12 +1,14 @@
 package io.stowage.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
+import io.stowage.client.chunk.WrongDiskException;
 import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.SentFrames;
@@ -22,9 +24,11 @@ import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -126,5 +130,82 @@ class ChunkClientTest {
         }
 
         assertThat(registrationSenders).containsExactly(0L, 9L);
+    }
+
+    @Test
+    void shouldRunRequestsOnlyOnItsOwnDisk(@TempDir final Path root) throws IOException {
+        final Path directory = Files.createDirectory(root.resolve("disk"));
+        try (ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc").script(this::answer);
+                ChunkClient client = ChunkClient.connect(context(server, directory))) {
+            assertThat(client.withOwnDisk(() -> "done")).isEqualTo("done");
+
+            Files.move(directory, root.resolve("unmounted"));
+            assertRefusesRequests(client, "there is no directory");
+            Files.createDirectory(directory);
+            assertRefusesRequests(client, "the disk of chunk 9 is missing");
+            new ChunkIdentity(client.clusterId(), 8, "10.0.0.2", 10_200).write(directory);
+            assertRefusesRequests(client, "is on the disk of chunk 8");
+            new ChunkIdentity(new UUID(7, 7), 9, "10.0.0.2", 10_200).write(directory);
+            assertRefusesRequests(client, "another cluster");
+
+            Files.move(directory, root.resolve("foreign"));
+            Files.move(root.resolve("unmounted"), directory);
+            assertThat(client.withOwnDisk(() -> "done")).isEqualTo("done");
+        }
+    }
+
+    @Test
+    void shouldFailARequestDuringWhichTheDiskLeft(@TempDir final Path root) throws IOException {
+        final Path directory = Files.createDirectory(root.resolve("disk"));
+        try (ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc").script(this::answer);
+                ChunkClient client = ChunkClient.connect(context(server, directory))) {
+            assertThatThrownBy(() -> client.withOwnDisk(() -> Files.move(directory, root.resolve("unmounted"))))
+                    .isInstanceOf(WrongDiskException.class);
+        }
+    }
+
+    @Test
+    void shouldNotOverwriteTheIdentityOfADiskThatAppearedWhileItRegistered(@TempDir final Path directory)
+            throws IOException {
+        final List<Throwable> errors = new ArrayList<>();
+        try (ScriptedServer server = new ScriptedServer(DRIVER.aeron(), "aeron:ipc").script(this::answer);
+                ChunkClient client = ChunkClient.asyncConnect(
+                        context(server, directory).session(session(server).errorHandler(errors::add)))) {
+            final ChunkIdentity foreign = new ChunkIdentity(new UUID(7, 7), 3, "10.0.0.3", 10_200);
+            foreign.write(directory);
+
+            new PollingWaiter(server::poll).until("it is registered", () -> {
+                client.poll();
+                return client.state() == ChunkState.ALIVE;
+            });
+
+            assertThat(ChunkIdentity.read(directory)).isEqualTo(foreign);
+            assertThat(errors).anyMatch(error -> error.toString().contains("another cluster"));
+            assertThatThrownBy(client::checkDisk).hasMessageContaining("has not been stored");
+        }
+    }
+
+    private static void assertRefusesRequests(final ChunkClient client, final String message) {
+        assertThatThrownBy(() -> client.withOwnDisk(() -> {
+                    throw new AssertionError("the request ran");
+                }))
+                .isInstanceOf(WrongDiskException.class)
+                .hasMessageContaining(message);
+    }
+
+    private static SessionContext session(final ScriptedServer server) {
+        return new SessionContext()
+                .aeron(DRIVER.aeron())
+                .incarnation(1)
+                .idleStrategy(new PollingWaiter(server::poll))
+                .connectTimeoutNs(TimeUnit.SECONDS.toNanos(60));
+    }
+
+    private static ChunkClient.Context context(final ScriptedServer server, final Path directory) {
+        return new ChunkClient.Context()
+                .session(session(server))
+                .registration(new ChunkRegistration("n", "10.0.0.2", "z", "r", "b", 10_200, "", 0, 0))
+                .directory(directory)
+                .probe(measurement -> measurement.tier(Tier.CAPACITY, 1L << 40, 0, 0, 0));
     }
 }

@@ -1,7 +1,7 @@
 package io.stowage.examples.blockstore;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.client.ChunkClient;
 import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.SegmentFence;
 import io.stowage.codecs.Tier;
@@ -38,14 +38,17 @@ import java.util.stream.Stream;
 final class SegmentRequests implements Http.Handler {
     private static final Pattern PATH = Pattern.compile("/(\\d+)/(\\d+)/(\\d*|fence|catalog|shards)");
 
+    private final ChunkClient client;
     private final int chunk;
     private final Path directory;
     private final SegmentFiles capacityFiles;
     private final SegmentFiles fastFiles;
     private final Map<String, SegmentFence> fences = new HashMap<>();
 
-    SegmentRequests(final int chunk, final Path directory, final SegmentFiles capacity, final SegmentFiles fast) {
-        this.chunk = chunk;
+    SegmentRequests(
+            final ChunkClient client, final Path directory, final SegmentFiles capacity, final SegmentFiles fast) {
+        this.client = client;
+        chunk = client.chunk();
         this.directory = directory;
         capacityFiles = capacity;
         fastFiles = fast;
@@ -58,17 +61,15 @@ final class SegmentRequests implements Http.Handler {
             throw new IllegalArgumentException("this is chunk " + chunk + ": ask for /" + chunk + "/MANAGER/EXTENT");
         }
         // The body is read before the lock is taken, so that a frozen sender blocks no other.
-        return serve(
-                request, path.group(2), path.group(3), request.getRequestBody().readAllBytes());
+        final byte[] body = request.getRequestBody().readAllBytes();
+        synchronized (this) {
+            // The periodic disk check comes too late: a write would go to a bare mount point or another chunk's disk.
+            return client.withOwnDisk(() -> serve(request, path.group(2), path.group(3), body));
+        }
     }
 
-    private synchronized byte[] serve(
-            final HttpExchange request, final String manager, final String resource, final byte[] body)
+    private byte[] serve(final HttpExchange request, final String manager, final String resource, final byte[] body)
             throws IOException {
-        // The periodic disk check comes too late: a write would go to the bare mount point, and a listing be empty.
-        if (!Files.exists(directory.resolve(ChunkIdentity.FILE))) {
-            throw new IOException("the disk of chunk " + chunk + " is missing from " + directory);
-        }
         final boolean isFast =
                 Tier.PERFORMANCE.name().equals(request.getRequestHeaders().getFirst("Tier"));
         final SegmentFiles files = isFast ? fastFiles : capacityFiles;

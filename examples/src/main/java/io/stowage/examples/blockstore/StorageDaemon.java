@@ -42,7 +42,7 @@ public final class StorageDaemon implements AutoCloseable {
                 .registration(ChunkRegistration.of(args[4], args[5], port).withLocation("zone-1", rack))
                 .directory(directory));
         chunk = client.chunk();
-        http = Http.serve(args[5], port, new SegmentRequests(chunk, directory, capacityFiles, fastFiles));
+        http = Http.serve(args[5], port, new SegmentRequests(client, directory, capacityFiles, fastFiles));
         System.out.println("chunk " + chunk + " serves " + directory);
     }
 

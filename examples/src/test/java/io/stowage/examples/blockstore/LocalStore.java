@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
@@ -26,6 +27,7 @@ final class LocalStore implements AutoCloseable {
 
     private final StandaloneServer server;
     private final List<StorageDaemon> daemons = new ArrayList<>();
+    private final List<Future<?>> daemonLoops = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private long clockMs = 1_000;
     private Volumes volumes;
@@ -51,16 +53,21 @@ final class LocalStore implements AutoCloseable {
                     "127.0.0." + n,
                     String.valueOf(port));
             daemons.add(daemon);
-            final var _ = threads.submit(() -> {
+            daemonLoops.add(threads.submit(() -> {
                 daemon.keepAlive();
                 return daemon;
-            });
+            }));
         }
         volumes = connect();
     }
 
     Volumes volumes() {
         return volumes;
+    }
+
+    /** Returns a future that completes when the daemon of a disk would exit. */
+    Future<?> daemonLoop(final int n) {
+        return daemonLoops.get(n - 1);
     }
 
     Path disk(final int n) {

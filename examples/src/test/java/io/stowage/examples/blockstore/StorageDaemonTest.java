@@ -3,6 +3,7 @@ package io.stowage.examples.blockstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.stowage.client.chunk.ChunkIdentity;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -14,11 +15,16 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class StorageDaemonTest {
@@ -82,6 +88,27 @@ class StorageDaemonTest {
                 assertThat(accepts(store, method, 2)).as(method).isFalse();
             }
             assertThat(store.disk(1).resolve("thin")).doesNotExist();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseAndReportAForeignDisk(final boolean isOfOtherCluster, @TempDir final Path directory)
+            throws Exception {
+        try (LocalStore store = new LocalStore(directory, 1, "1G")) {
+            assertThat(accepts(store, "PUT", 1)).isTrue();
+            final ChunkIdentity own = Objects.requireNonNull(ChunkIdentity.read(store.disk(1)));
+            final ChunkIdentity foreign = isOfOtherCluster
+                    ? new ChunkIdentity(new UUID(1, 2), own.chunk(), own.ip(), own.port())
+                    : new ChunkIdentity(own.clusterId(), own.chunk() + 1, own.ip(), own.port());
+            foreign.write(store.disk(1));
+
+            for (final String method : List.of("PUT", "GET", "DELETE")) {
+                assertThat(accepts(store, method, 2)).as(method).isFalse();
+            }
+            assertThat(store.disk(1).resolve("thin/2-1-1")).exists();
+            assertThat(store.daemonLoop(1)).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(ChunkIdentity.read(store.disk(1))).isEqualTo(foreign);
         }
     }
 

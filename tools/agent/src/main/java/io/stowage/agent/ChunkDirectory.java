@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * automatically. A missing disk is reported with {@link ChunkClient#diskGone}, and needs a new client once it
  * {@linkplain #isPresent is present} again. The directories of one process that share a file system divide its space.
  *
+ * <p>Its checks are periodic, so also pass each request through {@link ChunkClient#withOwnDisk}.
+ *
  * <p>Configure it before the first poll. It needs Java 25 and {@code --enable-native-access}. Not thread-safe.
  */
 public final class ChunkDirectory implements AutoCloseable {
@@ -48,6 +51,9 @@ public final class ChunkDirectory implements AutoCloseable {
     private static final long OTHERS_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long AWAIT_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** The cluster of a client that has not had a session yet. */
+    private static final UUID NO_CLUSTER = new UUID(0, 0);
 
     /** The directories of this process. They read only each other's final and volatile fields. */
     private static final List<ChunkDirectory> OPEN = new CopyOnWriteArrayList<>();
@@ -231,7 +237,7 @@ public final class ChunkDirectory implements AutoCloseable {
         final Checked checked = awaitsOlderDirectory() ? null : check.take();
         if (checked != null) {
             suppliedThinBytes = checked.thinBytes();
-            accept(refuseAlias(checked.result()));
+            accept(refuseOtherCluster(refuseAlias(checked.result())));
         }
         if (mounted != null) {
             mounted.space().poll();
@@ -314,6 +320,24 @@ public final class ChunkDirectory implements AutoCloseable {
             }
         }
         return result;
+    }
+
+    /** Every cluster counts its chunks from 1, so a disk of another cluster can have this chunk's ID. */
+    private DirectoryCheck refuseOtherCluster(final DirectoryCheck result) {
+        final ChunkIdentity found = result.identity();
+        final UUID cluster = client == null ? NO_CLUSTER : client.clusterId();
+        if (found == null || cluster.equals(NO_CLUSTER) || found.clusterId().equals(cluster)) {
+            return result;
+        }
+        // An agent registers an empty disk of another cluster first, and rewrites its identity file afterwards.
+        final boolean wasThereBefore = found.equals(last.identity());
+        return wasThereBefore
+                ? result
+                : new DirectoryCheck(
+                        Presence.MISSING,
+                        null,
+                        new Fault(DiskFault.UNUSABLE, path + " is on a disk of another cluster, " + found.clusterId()),
+                        null);
     }
 
     private void accept(final DirectoryCheck result) {
