@@ -50,10 +50,16 @@ final class ListedLayout {
                         && count(each.generation(), Long.MAX_VALUE) + lacking() >= quorum);
     }
 
+    /**
+     * Unless the table has the kind, older shards count too. After an interrupted write that reached only shard 0, they
+     * alone show that it is not a replica.
+     */
     boolean hasDoubtfulIndexes() {
+        final boolean isKindProven = known != null && !known.currentChunks().isEmpty();
         return listed.stream()
-                .anyMatch(each ->
-                        each.generation() >= generation && (each.contradicts(kind) || (isCoded() && each.shard() < 0)));
+                .anyMatch(each -> each.generation() >= generation
+                        ? each.contradicts(kind) || (isCoded() && each.shard() < 0)
+                        : each.contradicts(kind) && !isKindProven);
     }
 
     private boolean isCoded() {

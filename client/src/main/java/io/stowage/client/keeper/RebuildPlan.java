@@ -41,13 +41,38 @@ public final class RebuildPlan {
      */
     public record Entry(long id, Outcome outcome, @Nullable Extent extent, String reason) {}
 
+    /**
+     * The server's totals for the extent manager, and those of the listings.
+     *
+     * @param state whether the server's totals can be compared.
+     * @param recordedSegments the segments that were last reported, including those of unwritten extents.
+     * @param recordedBytes their nominal size.
+     * @param listedSegments the segments on the disks, including leftovers, but not those of deleted extents.
+     * @param listedBytes their nominal size according to the plan's kinds; a segment without one counts as 0.
+     */
+    public record Totals(
+            State state, long recordedSegments, long recordedBytes, long listedSegments, long listedBytes) {
+        /** Whether the server's totals describe what is on the disks. Only current ones can contradict a plan. */
+        public enum State {
+            /** They count nearly all listed segments. */
+            CURRENT,
+            /** The server was restored from a backup, or the disks have many segments that it does not count. */
+            OUTDATED,
+            /** The extent manager has never reported to this server. */
+            MISSING
+        }
+    }
+
+    /** The result of checking the kinds. */
+    record Checks(Totals totals, List<String> contradictions, long deletedSurplus, long keptSurplus) {}
+
     private final ExtentTable table;
     private final @Nullable TableIdentity basis;
     private final @Nullable TableIdentity identity;
     private final List<Entry> entries;
     private final List<Integer> unlisted;
     private final int listedChunks;
-    private final long surplus;
+    private final Checks checks;
 
     RebuildPlan(
             final ExtentTable table,
@@ -55,9 +80,9 @@ public final class RebuildPlan {
             final List<Entry> entries,
             final List<Integer> unlisted,
             final int listedChunks,
-            final long surplus) {
+            final Checks checks) {
         this.listedChunks = listedChunks;
-        this.surplus = surplus;
+        this.checks = checks;
         this.table = table;
         basis = table.loadTableIdentity();
         this.identity = identity;
@@ -81,12 +106,44 @@ public final class RebuildPlan {
         return unlisted;
     }
 
+    /** {@return the server's totals, and those of the listings} */
+    public Totals totals() {
+        return checks.totals;
+    }
+
+    /**
+     * Describes how the kinds contradict the server's totals or the listings as a whole. A plan with a contradiction
+     * cannot be applied. A contradiction within one extent only makes that extent ambiguous.
+     *
+     * @return one sentence for each contradiction; normally none.
+     */
+    public List<String> contradictions() {
+        return checks.contradictions;
+    }
+
+    /** {@return the number of up-to-date segments that the keeper will delete, because repairs left them or they were confirmed} */
+    public long deletedSurplus() {
+        return checks.deletedSurplus;
+    }
+
+    /**
+     * Counts the replicas beyond their kind's count that repairs do not explain. They stay in their extents, which then
+     * have more replicas. If most extents of a kind have them, they may be shards, so those that the table does not know
+     * are ambiguous.
+     *
+     * @return the number of segments that are kept until {@link TableRebuild#confirmSurplus}.
+     */
+    public long keptSurplus() {
+        return checks.keptSurplus;
+    }
+
     /**
      * Stores the entries, and last an identity that the server accepts. It changes no disk. After a failure or a crash,
      * plan and apply again.
      *
      * @throws IOException if the table fails.
-     * @throws StowageException if a chunk did not answer, or a keeper has used the table since the plan was made.
+     * @throws StowageException if a chunk did not answer, the plan has {@link #contradictions}, or a keeper has used the
+     *     table since the plan was made.
      */
     public void apply() throws IOException {
         applyWithout(List.of());
@@ -98,9 +155,14 @@ public final class RebuildPlan {
      *
      * @param chunks the ids of all {@link #unlistedChunks}, as confirmed by an operator.
      * @throws IOException if the table fails.
-     * @throws StowageException if another chunk did not answer, or a keeper has used the table since the plan was made.
+     * @throws StowageException if another chunk did not answer, the plan has {@link #contradictions}, or a keeper has
+     *     used the table since the plan was made.
      */
     public void applyWithout(final Collection<Integer> chunks) throws IOException {
+        if (!checks.contradictions.isEmpty()) {
+            throw new StowageException(String.join("; ", checks.contradictions)
+                    + "; correct the kinds and plan again, or confirm them if they are right");
+        }
         if (!chunks.containsAll(unlisted)) {
             throw new StowageException(
                     "chunks " + unlisted
@@ -134,7 +196,12 @@ public final class RebuildPlan {
                     .filter(entry -> !entry.reason.isEmpty())
                     .forEach(entry -> text.append("  extent " + entry.id + ": " + entry.reason + '\n'));
         }
-        return text + "surplus segments that the keeper will delete: " + surplus + "\nchunks listed: " + listedChunks
-                + "\nchunks that did not answer: " + (unlisted.isEmpty() ? "none" : unlisted);
+        text.append("segments listed: " + totals().listedSegments + " with " + totals().listedBytes + " bytes\n");
+        text.append("segments recorded by the server: " + totals().recordedSegments + " with " + totals().recordedBytes
+                + " bytes (" + totals().state.name().toLowerCase(Locale.ROOT) + ")\n");
+        contradictions().forEach(each -> text.append("contradiction: " + each + '\n'));
+        text.append("surplus segments that are kept until confirmed: " + keptSurplus() + '\n');
+        return text + "surplus segments that the keeper will delete: " + deletedSurplus() + "\nchunks listed: "
+                + listedChunks + "\nchunks that did not answer: " + (unlisted.isEmpty() ? "none" : unlisted);
     }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RebuildRules {
     private static final int DEFAULT_POOL = 1;
+    private static final int MAX_SEGMENTS = Long.SIZE - 1;
 
     /** A segment, and the chunk that listed it. */
     record Listed(int disk, DiskSegment segment) {
@@ -61,7 +62,7 @@ final class RebuildRules {
         this.writeQuorum = writeQuorum;
     }
 
-    /** Returns the number of up-to-date segments beyond their kind's count. Many suggest a wrong kind. */
+    /** Returns the number of up-to-date segments that the readable entries leave out. */
     long surplus() {
         return surplus;
     }
@@ -179,11 +180,36 @@ final class RebuildRules {
         return known != null && !known.currentChunks().isEmpty() && unlisted.containsAll(known.currentChunks());
     }
 
-    /** Keeps the table's stale marks if nothing was written since: a damaged segment has its siblings' generation. */
+    /** Returns an entry that also has the surplus replicas, so that the keeper does not delete them. */
+    static Entry withSurplus(final RebuildTally.Surplus surplus) {
+        final Extent extent = surplus.extent();
+        final List<Segment> segments = new ArrayList<>(extent.segments());
+        surplus.chunks().stream()
+                .limit(MAX_SEGMENTS - segments.size())
+                .forEach(chunk -> segments.add(new Segment(chunk, false)));
+        final ExtentKind kind = extent.kind().withSegments(segments.size());
+        return readable(new Extent(extent.id(), kind, extent.generation(), segments), surplus.known());
+    }
+
+    /** Returns an entry that keeps all segments and serves none, because they may be shards. */
+    Entry withDoubtfulKind(final RebuildTally.Surplus surplus) {
+        return unreadable(
+                Outcome.AMBIGUOUS,
+                surplus.extent(),
+                surplus.known(),
+                "like most extents of its kind, it has more segments than the kind says");
+    }
+
+    /** The table's stale marks hold if nothing was written since: a damaged segment has its siblings' generation. */
+    static boolean isKnownDamaged(final int chunk, final Extent extent, final @Nullable Extent known) {
+        return known != null
+                && known.generation() == extent.generation()
+                && !known.currentChunks().isEmpty()
+                && known.segments().contains(new Segment(chunk, true));
+    }
+
     private static Extent withKnownDamage(final Extent extent, final @Nullable Extent known) {
-        if (known == null
-                || known.generation() != extent.generation()
-                || known.currentChunks().isEmpty()) {
+        if (known == null) {
             return extent;
         }
         final Extent marked = new Extent(
@@ -192,8 +218,7 @@ final class RebuildRules {
                 extent.generation(),
                 extent.segments().stream()
                         .map(each -> new Segment(
-                                each.chunk(),
-                                each.isStale() || known.segments().contains(new Segment(each.chunk(), true))))
+                                each.chunk(), each.isStale() || isKnownDamaged(each.chunk(), extent, known)))
                         .toList());
         return marked.currentChunks().size() < extent.kind().needed() ? extent : marked;
     }

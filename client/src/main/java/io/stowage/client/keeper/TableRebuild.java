@@ -7,7 +7,7 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.ExtentTableRow;
-import io.stowage.client.blocking.HolderRow;
+import io.stowage.client.keeper.RebuildCheck.SurplusCause;
 import io.stowage.client.keeper.RebuildRules.Listed;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.AdminState;
@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It only lists the disks. They cannot bring back the application's own metadata, extents that were never written, or
  * the knowledge that an extent was deleted. Erasure codes need {@link Disks#listShardIndexes}.
+ *
+ * <p>It checks the kinds against the table, the listings and the server's totals. A plan that
+ * {@linkplain RebuildPlan#contradictions contradicts} them cannot be applied.
  */
 public final class TableRebuild {
     private static final int MAX_CONCURRENT = 16;
@@ -70,6 +73,8 @@ public final class TableRebuild {
     private final Kinds kinds;
     private boolean hasUniqueGenerations;
     private int writeQuorum = 1;
+    private boolean areKindsConfirmed;
+    private long confirmedSurplus;
     private long listTimeoutNs = TimeUnit.MINUTES.toNanos(5);
 
     /**
@@ -109,6 +114,34 @@ public final class TableRebuild {
             throw new IllegalArgumentException("the write quorum must be at least 1, found " + segments);
         }
         writeQuorum = segments;
+        return this;
+    }
+
+    /**
+     * Declares that an operator has verified the kinds' segment sizes and erasure codes, although the totals or the
+     * listings {@linkplain RebuildPlan#contradictions contradict} them. That is needed if the server has its totals from
+     * an earlier rebuild with wrong kinds. <b>With a wrong kind, reads return wrong data, and repairs destroy it.</b>
+     *
+     * @param areConfirmed false by default.
+     * @return this rebuild.
+     */
+    public TableRebuild confirmKinds(final boolean areConfirmed) {
+        areKindsConfirmed = areConfirmed;
+        return this;
+    }
+
+    /**
+     * Declares that an operator has verified the kinds' replica counts. <b>The keeper then deletes the surplus</b> that a
+     * plan would otherwise {@linkplain RebuildPlan#keptSurplus keep}.
+     *
+     * @param segments the kept surplus of an earlier plan; 0 by default. If there is more now, all of it is still kept.
+     * @return this rebuild.
+     */
+    public TableRebuild confirmSurplus(final long segments) {
+        if (segments < 0) {
+            throw new IllegalArgumentException("the surplus cannot be negative, found " + segments);
+        }
+        confirmedSurplus = segments;
         return this;
     }
 
@@ -171,18 +204,15 @@ public final class TableRebuild {
         }
         final Collection<Extent> stored = table.extents();
         stored.forEach(extent -> listed.putIfAbsent(extent.id(), List.of()));
-        final boolean hasReport = before.isPresent() && before.get().lastVersion() > 0;
-        final Set<Integer> doubtful = forgottenChunks(stored, registered, hasReport);
+        final RebuildRecord recorded = RebuildRecord.read(server, before.orElse(null), chunks);
+        final Set<Integer> doubtful = forgottenChunks(stored, registered, recorded.hasReport());
         final Set<Integer> unlisted = new TreeSet<>();
         for (final ChunkRow chunk : chunks) {
             final int id = chunk.chunk();
             if (!hasSegments.containsKey(id)) {
                 // One that was drained or rebuilt elsewhere needs a confirmation, but makes no extent ambiguous.
-                (hasReport && holding(server, sender, id).isEmpty() ? unlisted : doubtful).add(id);
-            } else if (!hasSegments.get(id)
-                    && holding(server, sender, id)
-                            .filter(row -> row.segments() > 0)
-                            .isPresent()) {
+                (recorded.hasReport() && !recorded.holdings().containsKey(id) ? unlisted : doubtful).add(id);
+            } else if (!hasSegments.get(id) && recorded.segmentsOn(id) > 0) {
                 // An unmounted disk looks like an empty one.
                 doubtful.add(id);
             }
@@ -194,18 +224,57 @@ public final class TableRebuild {
                 hasUniqueGenerations,
                 writeQuorum);
         unlisted.addAll(doubtful);
-        final List<RebuildPlan.Entry> entries = decideAll(rules, listed);
-        return new RebuildPlan(table, identity, entries, List.copyOf(unlisted), hasSegments.size(), rules.surplus());
+        final RebuildTally tally = new RebuildTally();
+        final List<RebuildPlan.Entry> entries = decideAll(rules, listed, tally);
+        final RebuildPlan.Checks checks =
+                checkKinds(new RebuildCheck(recorded, tally, unlisted.isEmpty()), tally, rules, entries);
+        return new RebuildPlan(table, identity, entries, List.copyOf(unlisted), hasSegments.size(), checks);
     }
 
-    private List<RebuildPlan.Entry> decideAll(final RebuildRules rules, final Long2ObjectHashMap<List<Listed>> listed) {
+    /** Collects the contradictions, and changes the entries so that they keep a surplus that is not confirmed. */
+    private RebuildPlan.Checks checkKinds(
+            final RebuildCheck check,
+            final RebuildTally tally,
+            final RebuildRules rules,
+            final List<RebuildPlan.Entry> entries) {
+        final List<String> contradictions = new ArrayList<>();
+        if (!areKindsConfirmed) {
+            contradictions.addAll(check.encodingContradictions());
+        }
+        final List<RebuildTally.Group> unusual = tally.groups().stream()
+                .filter(group -> check.causeOfSurplus(group) != SurplusCause.REPAIRS)
+                .toList();
+        final long unusualSurplus =
+                unusual.stream().mapToLong(RebuildTally.Group::surplusSegments).sum();
+        if (unusualSurplus <= confirmedSurplus) {
+            return new RebuildPlan.Checks(check.totals(), List.copyOf(contradictions), rules.surplus(), 0);
+        }
+        contradictions.addAll(check.countContradictions());
+        for (final RebuildTally.Group group : unusual) {
+            final boolean mayBeShards = check.causeOfSurplus(group) == SurplusCause.WRONG_KIND;
+            for (final RebuildTally.Surplus surplus : group.surpluses) {
+                entries.set(
+                        surplus.position(),
+                        mayBeShards && !surplus.isProven()
+                                ? rules.withDoubtfulKind(surplus)
+                                : RebuildRules.withSurplus(surplus));
+            }
+        }
+        return new RebuildPlan.Checks(
+                check.totals(), List.copyOf(contradictions), rules.surplus() - unusualSurplus, unusualSurplus);
+    }
+
+    private List<RebuildPlan.Entry> decideAll(
+            final RebuildRules rules, final Long2ObjectHashMap<List<Listed>> listed, final RebuildTally tally) {
         final List<RebuildPlan.Entry> entries = new ArrayList<>(listed.size());
         for (final long id :
                 listed.keySet().stream().mapToLong(Long::longValue).sorted().toArray()) {
             final Extent known = table.extent(id);
             final List<Listed> segments = listed.remove(id);
             if (known != null || !table.wasDeleted(id)) {
-                entries.add(rules.decide(id, known, segments));
+                final RebuildPlan.Entry entry = rules.decide(id, known, segments);
+                tally.add(entries.size(), entry, known, segments);
+                entries.add(entry);
             }
         }
         return entries;
@@ -223,10 +292,6 @@ public final class TableRebuild {
                 .collect(Collectors.toCollection(TreeSet::new));
         registered.forEach(chunk -> forgotten.remove(chunk.chunk()));
         return forgotten;
-    }
-
-    private static Optional<HolderRow> holding(final BlockingQueries server, final int sender, final int chunk) {
-        return server.holders(chunk).stream().filter(row -> row.em() == sender).findAny();
     }
 
     private static Optional<EmRow> manager(final BlockingQueries server, final int sender) {

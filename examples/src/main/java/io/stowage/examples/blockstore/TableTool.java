@@ -35,19 +35,27 @@ public final class TableTool {
     private static final String USAGE = """
             usage: TableTool backup TABLE NEW-DIRECTORY
                    TableTool postgres TABLE JDBC-URL
-                   TableTool rebuild TABLE CHANNEL SECRETS ID [--apply] [--without CHUNK,...] [--volume ID/NAME/SIZE/TYPE]...""";
+                   TableTool rebuild TABLE CHANNEL SECRETS ID [--apply] [--without CHUNK,...] [--volume ID/NAME/SIZE/TYPE]...
+                             [--confirm-kinds] [--confirm-surplus SEGMENTS]""";
 
     private final List<Integer> skippedChunks = new ArrayList<>();
     private final List<Volume> declaredVolumes = new ArrayList<>();
     private boolean applies;
+    private boolean areKindsConfirmed;
+    private long confirmedSurplus;
 
     TableTool(final String... options) {
         for (final Iterator<String> words = List.of(options).iterator(); words.hasNext(); ) {
             final String option = words.next();
-            final String value = option.matches("--without|--volume") && words.hasNext() ? words.next() : "";
+            final String value =
+                    option.matches("--without|--volume|--confirm-surplus") && words.hasNext() ? words.next() : "";
             final String[] parts = value.split(", ?|/", -1);
             if (option.equals("--apply")) {
                 applies = true;
+            } else if (option.equals("--confirm-kinds")) {
+                areKindsConfirmed = true;
+            } else if (option.equals("--confirm-surplus") && value.matches("\\d{1,18}")) {
+                confirmedSurplus = Long.parseLong(value);
             } else if (option.equals("--without") && value.matches("\\d{1,9}(, ?\\d{1,9})*")) {
                 Stream.of(parts).map(Integer::valueOf).forEach(skippedChunks::add);
             } else if (option.equals("--volume")
@@ -101,12 +109,18 @@ public final class TableTool {
                     })
                     .uniqueGenerations(true)
                     .writeQuorum(Segments.WRITE_QUORUM)
+                    .confirmKinds(areKindsConfirmed)
+                    .confirmSurplus(confirmedSurplus)
                     .plan(session, server);
             print(catalog, plan, out);
             copies.values().removeIf(copy -> !copy.isCompletedExceptionally());
             if (applies && !skippedChunks.containsAll(copies.keySet())) {
                 throw new IOException(
                         "chunks " + copies.keySet() + " did not answer; start their daemons, or use --without");
+            } else if (applies && !plan.contradictions().isEmpty()) {
+                // The plan would refuse too, but only after the catalog has stored the wrong volume types.
+                throw new IOException("the volumes' types contradict what is known; correct them, or use"
+                        + " --confirm-kinds or --confirm-surplus if they are right");
             } else if (applies) {
                 // First, because the server accepts the table as soon as the plan is applied.
                 new Catalog(table).merge(catalog.export());

@@ -26,6 +26,9 @@ record Rebuilder(History history, Cluster cluster, DataOracle oracle, Applicatio
             }
             plan = plan(table);
         }
+        if (!plan.contradictions().isEmpty()) {
+            return List.of();
+        }
         plan.applyWithout(plan.unlistedChunks());
         for (final Entry entry : entries(plan, Outcome.values())) {
             if (oracle.isTracked(entry.id())) {
@@ -46,6 +49,7 @@ record Rebuilder(History history, Cluster cluster, DataOracle oracle, Applicatio
                         entry.reason().matches(".*(did not answer|are gone).*")
                                 || history.faults.containsKey("disk destroyed")
                                 || history.faults.containsKey("disk rolled back")
+                                || history.faults.containsKey("write dropped")
                                 || (history.faults.containsKey("interrupted write")
                                         && application
                                                         .kindOf(entry.id(), Tier.CAPACITY)
@@ -63,10 +67,30 @@ record Rebuilder(History history, Cluster cluster, DataOracle oracle, Applicatio
         }
     }
 
+    /**
+     * The kinds are right, but a replica count may just have been lowered. The operator confirms a surplus that would
+     * stop the rebuild or a read, and leaves any other.
+     */
     private RebuildPlan plan(final MemoryTable table) {
+        RebuildPlan plan = plan(table, 0);
+        if (plan.keptSurplus() > 0) {
+            final boolean mustConfirm = plan.entries(Outcome.AMBIGUOUS).stream()
+                    .anyMatch(entry -> entry.reason().contains("more segments than the kind"));
+            history.count(mustConfirm ? "rebuild: surplus confirmed" : "rebuild: surplus kept");
+            if (mustConfirm) {
+                plan = plan(table, Long.MAX_VALUE);
+            }
+        }
+        final List<String> contradictions = plan.contradictions();
+        oracle.require(contradictions.isEmpty(), () -> "the rebuild refused the right kinds: " + contradictions);
+        return plan;
+    }
+
+    private RebuildPlan plan(final MemoryTable table, final long confirmedSurplus) {
         final DataPath disks = new DataPath(history, cluster, oracle, table);
         return new TableRebuild(table, disks, application::kindOf)
                 .uniqueGenerations(true)
+                .confirmSurplus(confirmedSurplus)
                 .plan(
                         VirtualSession.of(Cluster.EM, history::nowNs, () -> {
                             cluster.tick();

@@ -310,13 +310,6 @@ class TableRebuildTest extends StoreFixture {
     }
 
     @Test
-    void shouldShowWhatTooSmallAKindWouldDelete() {
-        store.fill(5, THREE);
-
-        assertThat(plan(rebuild(empty, TWO)).toString()).contains("will delete: 5\nchunks listed: 3");
-    }
-
-    @Test
     void shouldNotTakeAnUnfinishedCopyForAnUnwrittenExtent() throws IOException {
         disks.of(1).put(1, 0);
 
