@@ -74,6 +74,7 @@ public final class SafetySimulation implements AutoCloseable {
     private final ConversionInvariant conversionInvariant;
     private final StockInvariant stockInvariant;
     private final RestoreInvariant restoreInvariant;
+    private final DroppingDaemons droppingDaemons;
     private int step;
 
     private SafetySimulation(final SimulationOptions options) {
@@ -96,6 +97,7 @@ public final class SafetySimulation implements AutoCloseable {
             UsableSpaceInvariant.check(fleet);
         });
         dataInvariant = new DataInvariant(world, ems);
+        droppingDaemons = new DroppingDaemons(world, ems, options.seed());
         // With few extents, most stops are approved.
         final int extents = world.chance(300) ? 2 : 16;
         for (int id = 1; id <= options.ems(); id++) {
@@ -144,6 +146,7 @@ public final class SafetySimulation implements AutoCloseable {
             network.reliable((step++ / NETWORK_PHASE_STEPS + firstPhase) % 2 == 0);
             world.advanceMs(world.between(20, STEP_MAX_MS));
             failProcesses();
+            droppingDaemons.step();
             administer();
             pollAndCheck(true);
         }
@@ -313,6 +316,7 @@ public final class SafetySimulation implements AutoCloseable {
      */
     private void heal() {
         world.stopFaults();
+        droppingDaemons.step();
         network.reliable(true);
         fleet.oracle().chunks().forEach(chunk -> fleet.submit("cancelRemoval", "'chunk':" + chunk.id()));
         long lastViolationNs = world.nowNs();

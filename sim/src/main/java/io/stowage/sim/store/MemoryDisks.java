@@ -42,6 +42,11 @@ public class MemoryDisks implements Disks {
         /** Whether the daemon acknowledges the segments of copies and conversions without storing them. */
         public boolean dropsCopies;
 
+        /** Whether the daemon acknowledges deletions without carrying them out. */
+        public boolean dropsDeletions;
+
+        public int droppedCopies;
+        public int droppedDeletions;
         public boolean ignoresListings;
 
         /** The size of the PERFORMANCE tier, or 0 if the disk has none. */
@@ -79,6 +84,9 @@ public class MemoryDisks implements Disks {
 
     /** An extra delay before deletions take effect and before copies complete. */
     public int extraDelayMs;
+
+    /** Whether {@link Disk#dropsCopies} also applies to a copy that includes a write made after it began. */
+    public boolean dropsCopiesWithLaterWrites = true;
 
     private final Random random;
     private final List<Step> steps = new ArrayList<>();
@@ -144,9 +152,14 @@ public class MemoryDisks implements Disks {
     public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
         return pause(extraDelayMs)
                 .thenCompose(_ -> later(() -> {
+                    final Disk disk = reach(chunk);
+                    if (disk.dropsDeletions) {
+                        disk.droppedDeletions++;
+                        return true;
+                    }
                     // Deletes the file whatever chunk ID it was written under, so that a wrong deletion by the keeper
                     // does lose data.
-                    deletions += reach(chunk).files(tier).keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
+                    deletions += disk.files(tier).keySet().removeIf(name -> name.extent == extent) ? 1 : 0;
                     return true;
                 }));
     }
@@ -165,7 +178,10 @@ public class MemoryDisks implements Disks {
             if (destination.refusesWrites || generation < extent.generation()) {
                 throw new IllegalStateException("I/O error");
             }
-            if (!destination.dropsCopies) {
+            final boolean hasLaterWrite = generation > extent.generation();
+            if (destination.dropsCopies && (dropsCopiesWithLaterWrites || !hasLaterWrite)) {
+                destination.droppedCopies++;
+            } else {
                 destination.put(tier, extent.id(), generation);
             }
             return generation;

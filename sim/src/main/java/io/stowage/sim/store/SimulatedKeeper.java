@@ -16,6 +16,7 @@ import io.stowage.client.space.ExtentSettings;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.MemoryDisks.Name;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -46,6 +47,9 @@ public final class SimulatedKeeper {
         this.clock = clock;
         disks = new TieredMemoryDisks(new Random(seed));
         disks.maxDelayMs = 150;
+        // This store copies without inBlocks and never pauses a write, so the keeper saves such a copy without a
+        // listing.
+        disks.dropsCopiesWithLaterWrites = false;
         for (int chunk = 1; chunk <= chunks; chunk++) {
             disks.all.computeIfAbsent(chunk, _ -> new Disk()).chunk = chunk;
         }
@@ -72,6 +76,11 @@ public final class SimulatedKeeper {
     /** Returns the underlying disks, without fault injection. */
     public TieredDisks disks() {
         return disks;
+    }
+
+    /** Returns each disk with its daemon's behaviour. */
+    public Collection<Disk> daemons() {
+        return disks.all.values();
     }
 
     /**

@@ -15,7 +15,9 @@ import io.stowage.sim.tables.Disk.Name;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** A block store's allocations, reads, writes and deletions, following the manual's rules. */
@@ -140,7 +142,9 @@ final class Application {
                                 .max()
                                 .orElseThrow();
         lastWrite++;
+        final Map<Disk, Content> overwritten = new LinkedHashMap<>();
         for (final Disk disk : reached) {
+            overwritten.put(disk, disk.read(name));
             disk.files.put(name, Content.of(generation, lastWrite, extent.kind(), extent.indexOf(disk.chunk)));
             final boolean isTorn = oracle.forgetIfDestroyed(id);
             if (history.oneIn(100) && history.injects("interrupted write")) {
@@ -165,7 +169,17 @@ final class Application {
             manager.table.raise(written);
         }
         oracle.onAcknowledged(id, lastWrite);
+        overwritten.forEach((disk, content) -> mayDropWrite(disk, name, content));
         return true;
+    }
+
+    /** Undoes an acknowledged write on a disk whose daemon is dropping changes. */
+    private void mayDropWrite(final Disk disk, final Name name, final Content before) {
+        if (history.drops(disk, "write dropped")) {
+            final Map<Name, Content> files = new LinkedHashMap<>(disk.files);
+            files.compute(name, (_, _) -> before.equals(Content.NONE) ? null : before);
+            oracle.damage(disk, files);
+        }
     }
 
     /** Asks a keeper on a wrong table for the IDs that it takes to be free, although these disks hold them. */

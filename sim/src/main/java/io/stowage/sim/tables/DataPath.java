@@ -15,17 +15,23 @@ import io.stowage.sim.tables.Disk.Content;
 import io.stowage.sim.tables.Disk.Name;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One keeper's calls to the disks. Each takes effect after a delay, and a copy first empties its destination. */
+/**
+ * One keeper's calls to the disks. Each takes effect after a delay, and a copy first empties its destination. A daemon
+ * may acknowledge a deletion, a copy or the end of a copy without keeping it.
+ */
 final class DataPath implements TieredDisks {
     private record Delay(long untilMs, CompletableFuture<Boolean> future) {}
 
@@ -75,6 +81,7 @@ final class DataPath implements TieredDisks {
             final Chunk chunk,
             final Name name,
             final FencingToken token,
+            final Predicate<Disk> isDropped,
             final Function<Content, @Nullable Content> update) {
         return call(chunk, disk -> {
             if (token.epoch() < disk.epoch) {
@@ -82,7 +89,9 @@ final class DataPath implements TieredDisks {
                 throw new IllegalStateException("fenced");
             }
             disk.epoch = token.epoch();
-            oracle.changeByKeeper(table, disk, name, update.apply(disk.read(name)));
+            if (!isDropped.test(disk)) {
+                oracle.changeByKeeper(table, disk, name, update.apply(disk.read(name)));
+            }
             return true;
         });
     }
@@ -124,7 +133,7 @@ final class DataPath implements TieredDisks {
             final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
         changes++;
         history.count("segment deletion");
-        return change(chunk, new Name(extent, tier), token, _ -> null);
+        return change(chunk, new Name(extent, tier), token, disk -> history.drops(disk, "deletion dropped"), _ -> null);
     }
 
     @Override
@@ -177,6 +186,9 @@ final class DataPath implements TieredDisks {
             final List<Chunk> destinations,
             final int firstIndex) {
         return new BlockCopier() {
+            // A chunk that has dropped a step drops the rest, because no listing could reveal a gap in a sealed copy.
+            private final Set<Integer> dropping = new HashSet<>();
+
             @Override
             public CompletableFuture<?> create() {
                 changes++;
@@ -204,12 +216,20 @@ final class DataPath implements TieredDisks {
                 return write(generation, Content::write);
             }
 
+            private boolean isDropped(final Disk disk) {
+                if (!dropping.contains(disk.chunk) && history.drops(disk, "copy dropped")) {
+                    dropping.add(disk.chunk);
+                }
+                return dropping.contains(disk.chunk);
+            }
+
             private CompletableFuture<?> write(final long generation, final ToLongFunction<Content> data) {
                 return all(destinations.stream()
                         .map(chunk -> change(
                                 chunk,
                                 new Name(extent.id(), kind.tier()),
                                 token,
+                                this::isDropped,
                                 old -> Content.of(
                                         generation,
                                         data.applyAsLong(old),

@@ -48,6 +48,9 @@ final class Disk {
     long upFromMs;
     boolean isDraining;
 
+    /** Until this time, the daemon acknowledges changes that it does not keep. */
+    long dropsUntilMs;
+
     Disk(final int chunk, final int node, final long nowMs) {
         this.chunk = chunk;
         this.node = node;

@@ -16,6 +16,10 @@ final class History {
     static final int TICK_MS = 100;
 
     final Random random;
+
+    /** A separate generator for the changes that daemons drop, so that disabling them does not shift the other draws. */
+    final SplittableRandom dropRandom;
+
     final SortedMap<String, Long> faults = new TreeMap<>();
     final SortedMap<String, Long> seen = new TreeMap<>();
     final List<String> violations = new ArrayList<>();
@@ -26,6 +30,7 @@ final class History {
 
     History(final SimulationOptions options) {
         random = new Random(new SplittableRandom(options.seed()).nextLong());
+        dropRandom = new SplittableRandom(~options.seed());
         disabled = options.without();
     }
 
@@ -48,6 +53,11 @@ final class History {
         }
         faults.merge(fault, 1L, Long::sum);
         return true;
+    }
+
+    /** Decides whether a daemon that is dropping changes drops this one, and counts that fault. */
+    boolean drops(final Disk disk, final String fault) {
+        return nowMs < disk.dropsUntilMs && dropRandom.nextInt(4) > 0 && injects(fault);
     }
 
     void count(final String event) {

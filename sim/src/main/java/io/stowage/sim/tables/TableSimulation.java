@@ -41,6 +41,7 @@ public final class TableSimulation {
     private final DataOracle oracle;
     private final Application application;
     private final boolean hasIdentity;
+    private final boolean hasDroppingDaemons;
     private final List<MemoryTable> backups = new ArrayList<>();
     private Manager manager;
 
@@ -48,6 +49,7 @@ public final class TableSimulation {
         this.history = history;
         this.cluster = cluster;
         this.hasIdentity = hasIdentity;
+        hasDroppingDaemons = history.dropRandom.nextBoolean();
         cluster.usesFencing = hasIdentity && history.oneIn(2);
         oracle = new DataOracle(history, cluster, hasIdentity ? "S27" : "S28");
         cluster.removalListener = oracle::onRemoved;
@@ -90,6 +92,7 @@ public final class TableSimulation {
             history.step++;
             work();
             disturbDisks();
+            disturbDaemons();
             disturbProcesses();
             if (history.step > lossStep
                     && mayRebuild()
@@ -158,6 +161,15 @@ public final class TableSimulation {
             oracle.damage(disk, disk.snapshot);
         } else if (choice >= 160) {
             disk.snapshot = new LinkedHashMap<>(disk.files);
+        }
+    }
+
+    /** Makes a daemon drop changes for a while. It keeps running, so nothing tells the keeper to list its disk. */
+    private void disturbDaemons() {
+        if (hasDroppingDaemons && history.dropRandom.nextInt(4) == 0) {
+            final List<Disk> disks = List.copyOf(cluster.disks.values());
+            disks.get(history.dropRandom.nextInt(disks.size())).dropsUntilMs =
+                    history.nowMs + history.dropRandom.nextInt(20_000);
         }
     }
 

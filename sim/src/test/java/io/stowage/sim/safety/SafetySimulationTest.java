@@ -50,6 +50,8 @@ class SafetySimulationTest {
                 "application call hung",
                 "segments wiped",
                 "missed write",
+                "copy dropped",
+                "deletion dropped",
                 "node moved",
                 "operator died",
                 "frame lost",
