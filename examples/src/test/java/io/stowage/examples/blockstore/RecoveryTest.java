@@ -3,6 +3,7 @@ package io.stowage.examples.blockstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
@@ -79,6 +80,35 @@ class RecoveryTest {
         rebuild("--volume", forgotten.id() + "/again/1M/thin", "--apply");
         assertThat(store.restart().all()).containsOnlyKeys("coded", "again");
         assertThat(store.volumes().read(forgotten, 0, DATA.length)).isEqualTo(DATA);
+    }
+
+    @Test
+    void shouldRefuseToDeclareOldShardsAsReplicas() throws Exception {
+        final Volume coded = written("coded", VolumeType.TIERED);
+        try (BlockingOperator server = Sessions.connect(store.session().senderId(2))) {
+            while (server.ems().stream().noneMatch(row -> row.reportedBytes() > 0)) {
+                poll();
+            }
+        }
+        store.volumes().close();
+        for (int disk = 1; disk <= DISKS; disk++) {
+            final byte[] withoutIndex = Files.readAllBytes(file(disk, coded));
+            withoutIndex[0] = 0;
+            Files.write(file(disk, coded), withoutIndex);
+            Files.delete(store.disk(disk).resolve("catalog-1"));
+        }
+        IoUtil.delete(store.table().toFile(), false);
+        final String wrongType = coded.id() + "/coded/1M/thin";
+
+        assertThatThrownBy(() -> rebuild("--volume", wrongType, "--apply")).hasMessageContaining("contradict");
+
+        try (SqliteExtentTable table = SqliteExtentTable.open(store.table())) {
+            assertThat(table.extents()).isEmpty();
+            assertThat(new Catalog(table).contains(coded.id())).isFalse();
+        }
+        assertThat(rebuild("--volume", wrongType, "--confirm-kinds", "--confirm-surplus", "1"))
+                .contains("found: 1")
+                .doesNotContain("contradiction");
     }
 
     @Test
