@@ -87,7 +87,7 @@ final class Allocations {
     private final ExtentAccounting accounting;
     private final boolean savesTogether;
     private final ChunkMap chunks;
-    private final SegmentGuard guard;
+    private final UsedIds usedIds;
     private final KeeperCounters counters;
     private final ReportRequests reports;
     private final Prefetcher prefetcher;
@@ -120,7 +120,7 @@ final class Allocations {
         accounting = components.accounting();
         savesTogether = accounting.table().overridesSaveTogether();
         chunks = components.chunks();
-        guard = components.guard();
+        usedIds = new UsedIds(components.listings(), components.doubts(), components.lease());
         counters = components.counters();
         reports = components.reports();
     }
@@ -185,7 +185,7 @@ final class Allocations {
     /** Returns whether the id is known to be neither in the table nor on a disk. */
     private boolean isNew(final long id) {
         try {
-            return guard.knowsUsedIds() && accounting.extent(id) == null && guard.mayAllocate(id);
+            return usedIds.areKnown() && accounting.extent(id) == null && usedIds.isFree(id);
         } catch (final TableUnavailableException ignored) {
             return false;
         }
@@ -245,10 +245,10 @@ final class Allocations {
                 pending.remove(allocation.id, allocation);
             } else if (extent != null) {
                 complete(allocation, extent);
-            } else if (!guard.knowsUsedIds()) {
+            } else if (!usedIds.areKnown()) {
                 due.add(allocation, nowNs + SEND_RETRY_NS);
                 break;
-            } else if (!guard.mayAllocate(allocation.id)) {
+            } else if (!usedIds.isFree(allocation.id)) {
                 fail(
                         allocation,
                         new StowageException(
@@ -364,8 +364,8 @@ final class Allocations {
         if (allocation == null
                 || stopCause != null
                 || allocation.result.isDone()
-                || !guard.knowsUsedIds()
-                || !guard.mayAllocate(allocation.id)
+                || !usedIds.areKnown()
+                || !usedIds.isFree(allocation.id)
                 || (allocation.isOverdue && !isNew(allocation.id))) {
             scheduleRetry(allocation, 0);
             return ReserveAction.ABANDON;
@@ -398,7 +398,7 @@ final class Allocations {
                 .map(chunk -> new Segment(chunk, false))
                 .toList();
         final Extent extent = new Extent(allocation.id, allocation.kind(), 0, segments);
-        if (guard.doubts().isFirstAllocation()
+        if (usedIds.isFirstAllocation()
                 && !extent.currentChunks().stream()
                         .allMatch(id -> chunks.containsOrRefresh(id) && !chunks.isChanged(id))) {
             // The keeper has not yet seen that this disk is up, so it has not asked for its ids.

@@ -78,6 +78,9 @@ final class CallDispatcher {
                     if (failure == null) {
                         failures.onSuccess(kind, subject);
                         onDone.accept(result);
+                    } else if (failure.getCause() instanceof TableUnavailableException) {
+                        // The table has failed before the call was made, and that is already reported.
+                        onFailure.run();
                     } else {
                         failures.onFailure(kind, subject);
                         onFailure.run();

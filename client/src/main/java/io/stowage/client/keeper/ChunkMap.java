@@ -163,11 +163,6 @@ final class ChunkMap implements ChunkListing.Listener {
                 .toList();
     }
 
-    /** Like {@link #isLost}, but false for an unknown chunk while the chunk list has not been read. */
-    boolean isKnownLost(final int id) {
-        return isLost(id) && (isLoaded || chunks.containsKey(id));
-    }
-
     /** Returns whether a chunk is removed or unknown. */
     boolean isRemoved(final int id) {
         final Chunk chunk = chunks.get(id);

@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.internal.guard.Action.Overwrite;
+import io.stowage.client.keeper.internal.guard.Evidence.Place;
 import io.stowage.client.space.ExtentProtocol;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -104,15 +106,14 @@ final class ConversionJob {
     }
 
     /** Describes this conversion to the guard. One that serves as a repair has no other destination. */
-    Overwrite overwrite(final Extent current, final List<Integer> sources, final DiskAccess disks) {
+    Overwrite overwrite(final List<Integer> sources, final DiskAccess disks) {
         final int needed = plan.from().needed();
         return new Overwrite(
-                current,
                 sources.size() < needed ? List.of() : sources.subList(0, needed),
                 plan.isInPlace()
                         ? List.of()
                         : destinations.stream()
-                                .map(id -> disks.segment(extent, plan.target(), id, 0))
+                                .map(id -> new Place(id, disks.tierOf(plan.target())))
                                 .toList(),
                 since,
                 plan.isRepair());

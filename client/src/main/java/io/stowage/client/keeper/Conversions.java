@@ -7,7 +7,9 @@ import io.stowage.client.keeper.ConversionJob.State;
 import io.stowage.client.keeper.ConversionPlan.Cause;
 import io.stowage.client.keeper.ConversionPlan.Lane;
 import io.stowage.client.keeper.ConversionPlan.Step;
-import io.stowage.client.keeper.SegmentGuard.Verdict;
+import io.stowage.client.keeper.internal.guard.Action.Overwrite;
+import io.stowage.client.keeper.internal.guard.Verdict;
+import io.stowage.client.keeper.internal.guard.Verdict.Permit;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
@@ -107,7 +109,15 @@ final class Conversions {
         chunks = components.chunks();
         slots = new ConversionSlots(chunks::mayOwnLeases);
         spread = new ConversionSpread(chunks);
-        replicaCounts = new ReplicaCounts(components, spread);
+        replicaCounts = new ReplicaCounts(
+                accounting,
+                components.guardedTable(),
+                components.permits(),
+                chunks,
+                components.disks(),
+                components.writes(),
+                components.orphans(),
+                components.calls());
     }
 
     void attach(final ExtentProtocol protocol) {
@@ -419,13 +429,13 @@ final class Conversions {
             return end(protocol, job, false);
         }
         final List<Integer> sources = job.sources(components.sources(extent), retries.failures(job.extent));
-        final Overwrite overwrite = job.overwrite(extent, sources, components.disks());
-        final Verdict verdict = components.guard().judge(overwrite);
-        if (verdict == Verdict.REFUSED) {
+        final Overwrite overwrite = job.overwrite(sources, components.disks());
+        final Verdict verdict = components.permits().request(extent, overwrite);
+        if (verdict instanceof Verdict.Refusal) {
             retries.onFailed(job.extent, job.destinations, true, nowNs);
             return end(protocol, job, false);
         }
-        if (verdict == Verdict.WAIT || components.orphans().isDeleting(job.extent, job.destinations)) {
+        if (!(verdict instanceof Permit permit) || components.orphans().isDeleting(job.extent, job.destinations)) {
             // The slot may be gone after an outage, and a hung chunk would keep it for good.
             final boolean mayWait = chunks.isCurrent(protocol)
                     && Collections.disjoint(components.unusableChunks(job.extent), job.destinations);
@@ -441,7 +451,7 @@ final class Conversions {
                 job.plan.target(),
                 lookUp(sources),
                 lookUp(job.destinations),
-                components.guard().fencing().next());
+                components.fencing().next());
         job.state = State.RUNNING;
         job.conversion = conversion;
         job.incarnations = job.currentIncarnations(chunks);
@@ -453,7 +463,7 @@ final class Conversions {
                         ApplicationCall.CONVERT,
                         job.extent,
                         "convert extent " + job.extent + " on chunks " + job.destinations,
-                        () -> components.destinations().convert(overwrite, conversion),
+                        () -> components.destinations().convert(permit, conversion, conversion.progress()),
                         generation -> {
                             try {
                                 store(protocol, job, generation);
@@ -466,15 +476,22 @@ final class Conversions {
     }
 
     private boolean resize(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
-        if (replicaCounts.awaitsListings(job, extent)) {
-            return false;
+        final TableAccess.Outcome outcome = isStored -> end(protocol, job, isStored);
+        if (job.plan.step() == Step.ADD_REPLICA) {
+            job.state = State.SAVING;
+            replicaCounts.add(job, extent, outcome);
+        } else {
+            final Verdict verdict = replicaCounts.judgeDrop(job, extent);
+            if (verdict instanceof Verdict.Wait) {
+                return false;
+            }
+            if (verdict instanceof Verdict.Refusal || !replicaCounts.isQuiet(protocol, extent)) {
+                return end(protocol, job, false);
+            }
+            final int surplus = spread.surplus(extent, components.policy(extent));
+            job.state = State.SAVING;
+            replicaCounts.drop(protocol, job, extent, surplus, nowNs, outcome);
         }
-        final Extent after = replicaCounts.resize(protocol, job, extent);
-        if (after == null) {
-            return end(protocol, job, false);
-        }
-        job.state = State.SAVING;
-        replicaCounts.save(protocol, extent, after, job.version, nowNs, isStored -> end(protocol, job, isStored));
         repairs.review(job.extent, nowNs);
         return true;
     }

@@ -49,6 +49,7 @@ final class CopyProgress {
     private volatile Phase phase = Phase.NEW;
     private volatile boolean isCancelled;
     private volatile boolean beganDuringWrite;
+    private @Nullable CopySteps steps;
     private @Nullable Throwable failure;
     private @Nullable Long progressedAtNs;
     private @Nullable Long failedAtNs;
@@ -121,6 +122,15 @@ final class CopyProgress {
         return plan.get() == null && now.generation() != extent.generation();
     }
 
+    /** Sets who calls the copier. Must precede the call that shows this copy to the application. */
+    void setSteps(final CopySteps guarded) {
+        steps = guarded;
+    }
+
+    private CopySteps steps() {
+        return Objects.requireNonNull(steps);
+    }
+
     void onStarted(final boolean isWriteOpen) {
         beganDuringWrite = isWriteOpen;
     }
@@ -156,7 +166,10 @@ final class CopyProgress {
     }
 
     boolean hasFailedToCreate() {
-        return phase == Phase.CREATING && failure != null && !isCancelled;
+        return phase == Phase.CREATING
+                && failure != null
+                && !isCancelled
+                && !(failure instanceof PermitExpiredException);
     }
 
     long idleNs() {
@@ -192,7 +205,7 @@ final class CopyProgress {
                 .toList();
     }
 
-    int poll(final SegmentGuard guard, final boolean isWriteOpen, final long nowNs) {
+    int poll(final TableAccess table, final Lease lease, final boolean isWriteOpen, final long nowNs) {
         final Plan current = plan.get();
         final int finished = finishSteps();
         polledAtNs = nowNs;
@@ -205,13 +218,13 @@ final class CopyProgress {
         if (current == null || result.isDone()) {
             return finished;
         }
-        if (guard.lease().isExpired() || idleNs() >= CallFailures.HUNG_NS) {
+        if (lease.isExpired() || idleNs() >= CallFailures.HUNG_NS) {
             cancel();
         }
         final int stillRunning = running.size();
-        final Extent now = check(guard.table(), isWriteOpen);
-        if (now != null && guard.lease().isHeld()) {
-            startSteps(current, guard, now, isWriteOpen);
+        final Extent now = check(table, isWriteOpen);
+        if (now != null && lease.isHeld()) {
+            startSteps(current, table, now, isWriteOpen);
         }
         // Otherwise a step of this attempt could overwrite the next one's data.
         if (failure != null && running.isEmpty()) {
@@ -242,23 +255,24 @@ final class CopyProgress {
         return null;
     }
 
-    private void startSteps(final Plan current, final SegmentGuard guard, final Extent now, final boolean isWriteOpen) {
+    private void startSteps(final Plan current, final TableAccess table, final Extent now, final boolean isWriteOpen) {
         if (phase == Phase.NEW) {
             phase = Phase.CREATING;
-            start(guard, () -> current.copier.create().thenApply(ignored -> Phase.COPYING), next -> phase = next);
+            start(() -> steps().create(current.copier, now).thenApply(ignored -> Phase.COPYING), next -> phase = next);
         } else if (phase == Phase.COPYING) {
             for (int block; (block = current.blocks.take()) >= 0; ) {
-                copyBlock(current, guard, block, now.generation());
+                copyBlock(current, block, now);
             }
             if (current.blocks.isClean() && !isWriteOpen) {
-                seal(current.copier, guard, now);
+                seal(current.copier, table, now);
             }
         }
     }
 
-    private void copyBlock(final Plan current, final SegmentGuard guard, final int block, final long minGeneration) {
+    private void copyBlock(final Plan current, final int block, final Extent now) {
+        final long minGeneration = now.generation();
         final DirtyBlocks blocks = current.blocks;
-        start(guard, () -> current.copier.copyBlock(blocks.offset(block), blocks.length(block)), generation -> {
+        start(() -> steps().copyBlock(current.copier, now, blocks.offset(block), blocks.length(block)), generation -> {
             if (generation < minGeneration) {
                 fail("a source has generation " + generation + ", but the table had " + minGeneration);
             }
@@ -269,7 +283,7 @@ final class CopyProgress {
         });
     }
 
-    private void seal(final BlockCopier copier, final SegmentGuard guard, final Extent now) {
+    private void seal(final BlockCopier copier, final TableAccess table, final Extent now) {
         if (!adoptsSourceGeneration && sourceGeneration > now.generation()) {
             // Sealing it with the table's generation would hide that it differs from its siblings.
             fail("a shard has generation " + sourceGeneration + ", but the table has " + now.generation());
@@ -277,14 +291,14 @@ final class CopyProgress {
         }
         try {
             // The generation may be in memory only. After a crash, segments newer than the table would not be deleted.
-            guard.table().saveAgain(now);
+            table.saveAgain(now);
         } catch (final TableUnavailableException unavailable) {
             failWithCauseOf(unavailable);
             return;
         }
         phase = Phase.SEALING;
         final long generation = Math.max(now.generation(), sourceGeneration);
-        start(guard, () -> copier.seal(generation).thenApply(ignored -> generation), stored -> {
+        start(() -> steps().seal(copier, now, generation).thenApply(ignored -> generation), stored -> {
             // After a failure, writes were admitted again.
             if (failure == null) {
                 phase = Phase.SEALED;
@@ -293,11 +307,10 @@ final class CopyProgress {
         });
     }
 
-    private <T> void start(
-            final SegmentGuard guard, final Supplier<CompletableFuture<T>> call, final Consumer<T> onDone) {
+    private <T> void start(final Supplier<CompletableFuture<T>> call, final Consumer<T> onDone) {
         running.add(new Step<>(
                 CompletableFuture.completedFuture(call)
-                        .thenCompose(guard::step)
+                        .thenCompose(Supplier::get)
                         .thenApply(value -> Objects.requireNonNull(value, "the future completed with null")),
                 onDone));
     }

@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.internal.guard.TableRules;
+import io.stowage.client.keeper.internal.guard.Verdict.Permit;
 import io.stowage.codecs.ApplicationCall;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
  * fails, and the table keeps the old segments.
  *
  * <p>Writes to the extent wait meanwhile, so this class lists the disks directly, without the queue and the table
- * lookups of {@link DiskComparisons}. Copies that end during a chunk's listing share its next one.
+ * lookups of a comparison with the table. Copies that end during a chunk's listing share its next one.
  */
 final class DestinationCheck {
     private record Expected(DiskSegment segment, long generation, long sinceNs, CompletableFuture<Void> result) {
@@ -29,30 +31,60 @@ final class DestinationCheck {
     /** A running listing, with the segments that were written before it began, and those that need the next one. */
     private record Listing(List<Expected> covered, List<Expected> later) {}
 
-    private final SegmentGuard guard;
+    private final GuardedDisks guardedDisks;
+    private final EvidenceCollector evidence;
+    private final TableAccess table;
+    private final ChunkMap chunks;
+    private final Listings listings;
     private final DiskAccess disks;
     private final CallDispatcher calls;
     private final Map<Integer, Listing> running = new TreeMap<>();
     private long nowNs;
 
-    DestinationCheck(final SegmentGuard guard, final DiskAccess disks, final CallDispatcher calls) {
-        this.guard = guard;
+    DestinationCheck(
+            final GuardedDisks guardedDisks,
+            final EvidenceCollector evidence,
+            final TableAccess table,
+            final ChunkMap chunks,
+            final Listings listings,
+            final DiskAccess disks,
+            final CallDispatcher calls) {
+        this.guardedDisks = guardedDisks;
+        this.evidence = evidence;
+        this.table = table;
+        this.chunks = chunks;
+        this.listings = listings;
         this.disks = disks;
         this.calls = calls;
     }
 
-    CompletableFuture<Long> copy(final Overwrite overwrite, final Copy copy) {
+    CompletableFuture<Long> copy(final Permit permit, final Copy copy, final CopyProgress progress) {
         final int replaced = copy.extent().segments().get(copy.index()).chunk();
         return after(
-                guard.copy(overwrite, copy), overwrite, copy.progress(), extent -> !guard.canSpare(extent, replaced));
+                guardedDisks.copy(permit, copy, progress),
+                segmentsOn(
+                        List.of(copy.destination()),
+                        copy.extent().id(),
+                        copy.extent().kind()),
+                progress,
+                extent -> !TableRules.canSpare(evidence.collect(extent), replaced));
     }
 
-    CompletableFuture<Long> convert(final Overwrite overwrite, final Conversion conversion) {
+    CompletableFuture<Long> convert(final Permit permit, final Conversion conversion, final CopyProgress progress) {
         return after(
-                guard.convert(overwrite, conversion),
-                overwrite,
-                conversion.progress(),
+                guardedDisks.convert(permit, conversion, progress),
+                conversion.isInPlace()
+                        ? List.of()
+                        : segmentsOn(
+                                conversion.destinations(), conversion.extent().id(), conversion.target()),
+                progress,
                 extent -> !conversion.isInPlace());
+    }
+
+    private List<DiskSegment> segmentsOn(final List<Chunk> destinations, final long extent, final ExtentKind kind) {
+        return destinations.stream()
+                .map(chunk -> disks.segment(extent, kind, chunk.id(), 0))
+                .toList();
     }
 
     /**
@@ -62,7 +94,7 @@ final class DestinationCheck {
      */
     private CompletableFuture<Long> after(
             final CompletableFuture<Long> written,
-            final Overwrite overwrite,
+            final List<DiskSegment> destinations,
             final CopyProgress progress,
             final Predicate<Extent> isNeeded) {
         return written.thenComposeAsync(
@@ -71,7 +103,7 @@ final class DestinationCheck {
                     if (generation == 0 || !mustList(progress, isNeeded)) {
                         return written;
                     }
-                    return CompletableFuture.allOf(overwrite.destinations().stream()
+                    return CompletableFuture.allOf(destinations.stream()
                                     .map(segment -> expect(segment, generation))
                                     .toArray(CompletableFuture<?>[]::new))
                             .thenApply(ignored -> generation);
@@ -81,7 +113,7 @@ final class DestinationCheck {
 
     private boolean mustList(final CopyProgress progress, final Predicate<Extent> isNeeded) {
         try {
-            final Extent extent = guard.table().extent(progress.extentId());
+            final Extent extent = table.extent(progress.extentId());
             // The application mirrors writes only until its call ends, so any delay would outdate the result.
             return extent != null && !progress.mirrorsWrites(extent) && isNeeded.test(extent);
         } catch (final TableUnavailableException ignored) {
@@ -97,7 +129,7 @@ final class DestinationCheck {
         }
         for (final Map.Entry<Integer, Listing> each : new TreeMap<>(running).entrySet()) {
             final long waitedNs = nowNs - each.getValue().covered.getFirst().sinceNs;
-            if (waitedNs >= DiskComparisons.UNRESPONSIVE_NS || !guard.chunks().isAlive(each.getKey())) {
+            if (waitedNs >= Listings.UNRESPONSIVE_NS || !chunks.isAlive(each.getKey())) {
                 onFailed(each.getKey(), each.getValue());
             }
         }
@@ -117,8 +149,8 @@ final class DestinationCheck {
     private void list(final int id, final List<Expected> covered) {
         final Listing listing = new Listing(covered, new ArrayList<>());
         running.put(id, listing);
-        final Chunk chunk = guard.chunks().get(id);
-        if (chunk == null || guard.listings().isUnresponsive(id)) {
+        final Chunk chunk = chunks.get(id);
+        if (chunk == null || listings.isUnresponsive(id)) {
             onFailed(id, listing);
             return;
         }
@@ -164,7 +196,7 @@ final class DestinationCheck {
             listing.covered.forEach(each -> each.fail("cannot be listed"));
             listing.later.forEach(each -> each.fail("cannot be listed"));
             // If a comparison finds the disk unresponsive too, later copies do not make writes wait for it.
-            guard.listings().awaitListing(chunk, guard.listings().sequence());
+            listings.requestListing(chunk);
         }
     }
 }

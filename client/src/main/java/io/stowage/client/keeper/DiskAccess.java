@@ -4,52 +4,52 @@ import io.stowage.codecs.Tier;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Lists segments, and hides the difference between plain {@link Disks} and {@link TieredDisks}. */
-final class DiskAccess {
-    private final Disks disks;
+/** The calls to the application's disks that change no segment. It hides the difference between plain and tiered disks. */
+interface DiskAccess {
+    boolean isTiered();
 
-    DiskAccess(final Disks disks) {
-        this.disks = disks;
-    }
+    boolean usesFencing();
 
-    boolean isTiered() {
-        return disks instanceof TieredDisks;
+    boolean replacesAtomically();
+
+    CompletableFuture<Long> fence(Chunk chunk, long epoch);
+
+    /** Lists one tier of a chunk; with plain disks, the whole chunk. */
+    CompletableFuture<List<StoredSegment>> listSegments(Chunk chunk, Tier tier);
+
+    CompletableFuture<Map<Long, Integer>> listShardIndexes(Chunk chunk, Tier tier);
+
+    /** Returns the tier in which the disks keep a kind's segments. Plain disks count as having only CAPACITY. */
+    default Tier tierOf(final ExtentKind kind) {
+        return isTiered() ? kind.tier() : Tier.CAPACITY;
     }
 
     /**
      * Returns the on-disk identity of an extent's segment on a chunk. It includes the kind's tier only if the disks are
      * tiered.
      */
-    DiskSegment segment(final long extent, final ExtentKind kind, final int chunk, final long generation) {
+    default DiskSegment segment(final long extent, final ExtentKind kind, final int chunk, final long generation) {
         return new DiskSegment(extent, chunk, isTiered() ? kind.tier() : null, generation, DiskSegment.NO_SHARD);
     }
 
     /** Lists a chunk's segments in all tiers. */
-    CompletableFuture<Iterator<DiskSegment>> list(final Chunk chunk) {
-        if (disks instanceof TieredDisks tiered) {
-            return describe(chunk, Tier.CAPACITY, tiered.list(chunk, Tier.CAPACITY))
-                    .thenCombine(
-                            describe(chunk, Tier.PERFORMANCE, tiered.list(chunk, Tier.PERFORMANCE)), Stream::concat)
-                    .thenApply(Stream::iterator);
-        }
-        return describe(chunk, null, disks.list(chunk)).thenApply(Stream::iterator);
+    default CompletableFuture<Iterator<DiskSegment>> list(final Chunk chunk) {
+        final CompletableFuture<Stream<DiskSegment>> capacity = describe(chunk, Tier.CAPACITY);
+        return (isTiered() ? capacity.thenCombine(describe(chunk, Tier.PERFORMANCE), Stream::concat) : capacity)
+                .thenApply(Stream::iterator);
     }
 
     /**
-     * Adds the tier and shard index to each segment of a listing. The results are copied, because they are read over
-     * many polls and the application may reuse them.
+     * Lists one tier, and adds the tier and shard index to each segment. The results are copied, because they are read
+     * over many polls and the application may reuse them.
      */
-    private CompletableFuture<Stream<DiskSegment>> describe(
-            final Chunk chunk, final @Nullable Tier tier, final CompletableFuture<List<StoredSegment>> listing) {
-        // A mock or proxy that does not know the method returns null.
-        final CompletableFuture<Map<Long, Integer>> indexes = Objects.requireNonNullElse(
-                disks.listShardIndexes(chunk, tier == null ? Tier.CAPACITY : tier),
-                CompletableFuture.completedFuture(Map.of()));
+    private CompletableFuture<Stream<DiskSegment>> describe(final Chunk chunk, final Tier tier) {
+        final CompletableFuture<List<StoredSegment>> listing = listSegments(chunk, tier);
+        final CompletableFuture<Map<Long, Integer>> indexes = listShardIndexes(chunk, tier);
+        final Tier listedTier = isTiered() ? tier : null;
         return listing.thenApply(List::copyOf)
                 .thenCombine(
                         indexes.thenApply(Map::copyOf),
@@ -57,7 +57,7 @@ final class DiskAccess {
                                 .map(each -> new DiskSegment(
                                         each.extent(),
                                         each.chunk(),
-                                        tier,
+                                        listedTier,
                                         each.generation(),
                                         shards.getOrDefault(each.extent(), DiskSegment.NO_SHARD))));
     }

@@ -21,6 +21,9 @@ final class DiskComparison {
     /** The cost of one durable save, in table lookups. */
     private static final int SAVE_WORK = 16;
 
+    /** The cost of judging a segment that the table does not refer to. */
+    private static final int JUDGE_WORK = 3;
+
     private enum Phase {
         FENCE,
         AWAIT_FENCE,
@@ -46,12 +49,13 @@ final class DiskComparison {
         }
     }
 
-    private final KeeperComponents components;
-    private final ExtentAccounting accounting;
-    private final Repairs repairs;
     private final Chunk chunk;
-    private final SegmentGuard guard;
+    private final ExtentAccounting accounting;
+    private final DiskAccess disks;
+    private final Fencing fencing;
     private final Listings listings;
+    private final SegmentReview review;
+    private final CallDispatcher calls;
     private final long began;
     private final ExtentsByChunk.Walk walk;
 
@@ -68,15 +72,23 @@ final class DiskComparison {
     private long requestedAtNs;
     private boolean isComplete = true;
 
-    DiskComparison(final KeeperComponents components, final Repairs repairs, final Chunk chunk) {
-        this.components = components;
-        this.repairs = repairs;
+    DiskComparison(
+            final Chunk chunk,
+            final ExtentAccounting accounting,
+            final DiskAccess disks,
+            final Fencing fencing,
+            final Listings listings,
+            final SegmentReview review,
+            final CallDispatcher calls) {
         this.chunk = chunk;
-        accounting = components.accounting();
-        guard = components.guard();
-        listings = components.listings();
+        this.accounting = accounting;
+        this.disks = disks;
+        this.fencing = fencing;
+        this.listings = listings;
+        this.review = review;
+        this.calls = calls;
         began = listings.sequence();
-        phase = guard.fencing().isUsed() ? Phase.FENCE : Phase.READ_TABLE;
+        phase = fencing.isUsed() ? Phase.FENCE : Phase.READ_TABLE;
         walk = accounting.extentsOn(chunk.id());
     }
 
@@ -122,7 +134,7 @@ final class DiskComparison {
     int step(final long nowNs) {
         try {
             return switch (phase) {
-                case FENCE -> guard.fencing().isReady() ? fence(nowNs) : 0;
+                case FENCE -> fencing.isReady() ? fence(nowNs) : 0;
                 case READ_TABLE -> readTable(nowNs);
                 case CHECK_LISTING -> checkListing(nowNs);
                 case MARK_MISSING -> markMissing(nowNs);
@@ -137,21 +149,19 @@ final class DiskComparison {
 
     /** Shuts out earlier keepers first, because their calls could otherwise outdate the listing. */
     private int fence(final long nowNs) {
-        final long epoch = guard.fencing().epoch();
+        final long epoch = fencing.epoch();
         phase = Phase.AWAIT_FENCE;
         requestedAtNs = nowNs;
-        components
-                .calls()
-                .start(
-                        ApplicationCall.LIST,
-                        chunk.id(),
-                        "fence chunk " + chunk.id(),
-                        () -> guard.disks().fence(chunk, epoch).thenApply(Fencing::requireValid),
-                        answer -> {
-                            guard.fencing().onAnswer(answer);
-                            phase = answer > epoch ? Phase.FENCE : Phase.READ_TABLE;
-                        },
-                        () -> phase = Phase.FAILED);
+        calls.start(
+                ApplicationCall.LIST,
+                chunk.id(),
+                "fence chunk " + chunk.id(),
+                () -> disks.fence(chunk, epoch).thenApply(Fencing::requireValid),
+                answer -> {
+                    fencing.onAnswer(answer);
+                    phase = answer > epoch ? Phase.FENCE : Phase.READ_TABLE;
+                },
+                () -> phase = Phase.FAILED);
         return 1;
     }
 
@@ -183,18 +193,16 @@ final class DiskComparison {
         if (!walk.hasNext()) {
             phase = Phase.AWAIT_LISTING;
             requestedAtNs = nowNs;
-            components
-                    .calls()
-                    .start(
-                            ApplicationCall.LIST,
-                            chunk.id(),
-                            "list the segments of chunk " + chunk.id(),
-                            () -> components.disks().list(chunk),
-                            segments -> {
-                                listing = segments;
-                                phase = Phase.CHECK_LISTING;
-                            },
-                            () -> phase = Phase.FAILED);
+            calls.start(
+                    ApplicationCall.LIST,
+                    chunk.id(),
+                    "list the segments of chunk " + chunk.id(),
+                    () -> disks.list(chunk),
+                    segments -> {
+                        listing = segments;
+                        phase = Phase.CHECK_LISTING;
+                    },
+                    () -> phase = Phase.FAILED);
         }
         return 1 + ids.length;
     }
@@ -212,47 +220,24 @@ final class DiskComparison {
         if (hasOwnId && extent != null && segment.isCurrentIn(extent)) {
             return before == null ? 1 : checkCurrent(segment, before, extent, nowNs);
         }
-        final boolean isNew = listings.straysAt(segment).isEmpty();
-        final Stray stray = listings.onStray(chunk.id(), segment, began);
-        if (isNew) {
-            stray.foundAt = guard.lease().isStarted() ? listings.sequence() : 0;
-            stray.foundAtNs = nowNs;
-        }
-        if (extent != null && stray.isInPlaceOf(extent)) {
-            stray.index = extent.indexOf(chunk.id());
-            listings.setUnexplained(
-                    stray,
-                    guard.lease().isStarted()
-                            && !components.writes().isWriting(extent.id())
-                            && !repairs.isCopying(extent.id())
-                            && guard.isNewer(stray, extent));
-            return 1;
-        }
-        guard.doubts().onUnreferenced(stray, extent);
-        // At startup, an extent's other disks may not have been listed yet. The collector judges the segment later.
-        final boolean isJudged =
-                !hasOwnId || extent == null || (guard.lease().isStarted() && !repairs.isCopying(extent.id()));
-        final boolean isUnexplained = isJudged && guard.isUnexplained(stray, extent);
-        listings.setUnexplained(stray, isUnexplained);
-        if (!isUnexplained) {
-            components.orphans().add(segment.withoutGeneration(), nowNs);
-        }
-        return 3;
+        return review.onStray(chunk.id(), segment, extent, began, nowNs) ? JUDGE_WORK : 1;
     }
 
     /** Checks a segment that the table had as current both before and after the listing. */
     private int checkCurrent(final DiskSegment segment, final Extent before, final Extent extent, final long nowNs) {
-        if (segment.generation() < before.generation()) {
-            listings.onStray(chunk.id(), segment, began);
-        } else if (segment.isOtherShard(before) && segment.isOtherShard(extent)) {
-            // Even if the extent cannot spare it, because reading it would return wrong data.
-            markStale(extent, nowNs);
-            listings.onStray(chunk.id(), segment, began);
-            return SAVE_WORK;
-        } else if (before.generation() == extent.generation()) {
-            guard.siblings().onListed(extent, chunk.id(), segment.generation(), nowNs);
+        final boolean isWrongShard = segment.generation() >= before.generation()
+                && segment.isOtherShard(before)
+                && segment.isOtherShard(extent);
+        if (!isWrongShard) {
+            review.onCurrent(segment, before, extent, began, nowNs);
+            return 1;
         }
-        return 1;
+        try {
+            review.onWrongShard(segment, extent, began, nowNs);
+        } catch (final IOException notSaved) {
+            onNotSaved(extent.id(), notSaved);
+        }
+        return SAVE_WORK;
     }
 
     /** Ticks off an expected segment unless it is outdated. Returns its extent from before the listing, or null. */
@@ -290,30 +275,17 @@ final class DiskComparison {
     }
 
     private void onMissing(final Extent before, final long nowNs) {
-        final Extent extent = accounting.extent(before.id());
-        if (extent == null
-                || !extent.isCurrentOn(chunk.id())
-                || extent.kind().tier() != before.kind().tier()) {
-            unconfirmed--;
-            return;
-        }
-        listings.onMissing(extent.id(), chunk.id(), began);
-        guard.doubts().onMissing(extent.id(), chunk.id());
-        // If the extent cannot spare the segment, it stays current: the disk may only be unmounted.
-        if (guard.mayMarkStale(extent, chunk.id(), false) && markStale(extent, nowNs)) {
-            unconfirmed--;
+        try {
+            if (review.onMissing(chunk.id(), before, began, nowNs)) {
+                unconfirmed--;
+            }
+        } catch (final IOException notSaved) {
+            onNotSaved(before.id(), notSaved);
         }
     }
 
-    private boolean markStale(final Extent extent, final long nowNs) {
-        repairs.review(extent.id(), nowNs);
-        try {
-            accounting.markStale(extent, chunk.id());
-            return true;
-        } catch (final IOException notSaved) {
-            components.calls().reportError("save extent " + extent.id(), notSaved);
-            isComplete = false;
-            return false;
-        }
+    private void onNotSaved(final long extent, final IOException failure) {
+        calls.reportError("save extent " + extent, failure);
+        isComplete = false;
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Schedules and runs the comparison of each disk with the extent table: at startup, when a chunk changes or its I/O
@@ -19,9 +20,6 @@ final class DiskComparisons {
 
     /** After this time, an outstanding listing does not delay those of other disks. */
     private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(2);
-
-    /** After this time, copies do not wait for an outstanding listing. */
-    static final long UNRESPONSIVE_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** After this time, an outstanding listing is requested again. */
     private static final long GIVE_UP_NS = TimeUnit.MINUTES.toNanos(15);
@@ -43,8 +41,9 @@ final class DiskComparisons {
      */
     private static final long AFTER_FINDING_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private final KeeperComponents components;
-    private final Repairs repairs;
+    private final ChunkMap chunks;
+    private final Lease lease;
+    private final Function<Chunk, DiskComparison> newComparison;
     private final long intervalNs;
     private final DeadlineQueue<Integer> due = new DeadlineQueue<>();
     private final Map<Integer, DiskComparison> running = new LinkedHashMap<>();
@@ -63,11 +62,17 @@ final class DiskComparisons {
     /** When the pause after each live chunk's last comparison ends. */
     private final Map<Integer, Long> pausedUntilNs = new HashMap<>();
 
-    DiskComparisons(final KeeperComponents components, final Repairs repairs) {
-        this.repairs = repairs;
-        this.components = components;
-        listings = components.listings();
-        intervalNs = components.settings().compareIntervalNs;
+    DiskComparisons(
+            final ChunkMap chunks,
+            final Listings listings,
+            final Lease lease,
+            final long intervalNs,
+            final Function<Chunk, DiskComparison> newComparison) {
+        this.chunks = chunks;
+        this.listings = listings;
+        this.lease = lease;
+        this.intervalNs = intervalNs;
+        this.newComparison = newComparison;
     }
 
     /**
@@ -83,8 +88,8 @@ final class DiskComparisons {
     void onChanged(final int chunk, final long nowNs) {
         schedule(chunk, nowNs);
         final Long before = incarnations.remove(chunk);
-        if (components.chunks().isAlive(chunk)) {
-            incarnations.put(chunk, components.chunks().incarnation(chunk));
+        if (chunks.isAlive(chunk)) {
+            incarnations.put(chunk, chunks.incarnation(chunk));
         }
         if (before == null || !before.equals(incarnations.get(chunk))) {
             running.remove(chunk);
@@ -113,18 +118,18 @@ final class DiskComparisons {
         listings.drainRequests(chunk -> request(chunk, nowNs));
         listings.drainConfirmationRequests(chunk ->
                 request(chunk, nowNs + Math.max(0, pausedUntilNs.getOrDefault(chunk, nowNs) - nowNs)));
-        int limit = components.guard().lease().isStarted() ? MAX_CONCURRENT : MAX_CONCURRENT_AT_STARTUP;
+        int limit = lease.isStarted() ? MAX_CONCURRENT : MAX_CONCURRENT_AT_STARTUP;
         for (final DiskComparison each : running.values()) {
             limit += each.waitedNs(nowNs) >= SLOW_NS ? 1 : 0;
         }
         int work = 0;
         for (Integer id; running.size() < limit && (id = due.pollDue(nowNs)) != null; work++) {
-            final Chunk chunk = components.chunks().get(id);
+            final Chunk chunk = chunks.get(id);
             if (running.containsKey(id)) {
                 due.add(id, nowNs + SUSPECT_DELAY_NS);
             } else if (chunk != null && chunk.isAlive()) {
                 unchangedSinceStart.add(id);
-                running.put(id, new DiskComparison(components, repairs, chunk));
+                running.put(id, newComparison.apply(chunk));
             }
         }
         return work;
@@ -140,7 +145,7 @@ final class DiskComparisons {
             if (comparison.contradictsTable()) {
                 listings.setVerified(chunk, false);
             }
-            if (comparison.hasFailed() || comparison.waitedNs(nowNs) >= UNRESPONSIVE_NS) {
+            if (comparison.hasFailed() || comparison.waitedNs(nowNs) >= Listings.UNRESPONSIVE_NS) {
                 listings.setUnresponsive(chunk, true);
             }
             if (comparison.hasFailed() || comparison.waitedNs(nowNs) >= GIVE_UP_NS) {

@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.internal.guard.Evidence.Place;
 import io.stowage.codecs.Tier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,10 @@ record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation,
 
     Tier tierOrDefault() {
         return tier == null ? Tier.CAPACITY : tier;
+    }
+
+    Place place() {
+        return new Place(chunk, tierOrDefault());
     }
 
     DiskSegment withoutGeneration() {

@@ -5,10 +5,12 @@ import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -161,11 +163,22 @@ final class ExtentAccounting {
     }
 
     /**
-     * Marks an extent's segment on a chunk as stale. The segment keeps its space, because it is refreshed in place if
-     * possible.
+     * Saves an extent with one more replica, which is stale until a repair has filled it.
+     *
+     * @param version the space version under which the ledger counts that replica.
      */
-    void markStale(final Extent extent, final int chunk) throws IOException {
-        change(extent, extent.with(extent.indexOf(chunk), new Segment(chunk, true)), ignored -> {});
+    void addReplica(final Extent extent, final int chunk, final long version, final TableAccess.Outcome outcome)
+            throws IOException {
+        final List<Segment> segments = new ArrayList<>(extent.segments());
+        segments.add(new Segment(chunk, true));
+        final Extent after =
+                new Extent(extent.id(), extent.kind().withSegments(segments.size()), extent.generation(), segments);
+        change(extent, after, isStored -> {
+            if (isStored) {
+                recordVersion(extent.id(), version);
+            }
+            outcome.onKnown(isStored);
+        });
     }
 
     /**
@@ -258,7 +271,7 @@ final class ExtentAccounting {
         cachedIds = null;
     }
 
-    /** Saves a changed extent and updates the indexes, but not the ledger. */
+    /** Saves a changed extent and updates the indexes, but not the ledger. Other classes go through {@code GuardedTable}. */
     void change(final Extent before, final Extent after, final TableAccess.Outcome outcome) throws IOException {
         try {
             table.write(after.id(), after, isStored -> {
@@ -288,7 +301,7 @@ final class ExtentAccounting {
         }
     }
 
-    void recordVersion(final long id, final long version) {
+    private void recordVersion(final long id, final long version) {
         if (cachedIds == null || version != cachedVersion) {
             cachedIds = unreported.computeIfAbsent(version, ignored -> new IdSet());
             cachedVersion = version;

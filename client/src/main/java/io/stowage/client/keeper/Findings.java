@@ -65,13 +65,13 @@ final class Findings {
     }
 
     private void reportListings(final KeeperChannel channel) {
-        final SegmentGuard guard = components.guard();
-        if (guard.doubts().isSuspect() && !isSuspicionReported) {
+
+        if (components.doubts().isSuspect() && !isSuspicionReported) {
             isSuspicionReported = true;
             components
                     .calls()
                     .reportError(new StowageException("the disks contradict the table for extent "
-                            + guard.doubts().contradicted().iterator().next()
+                            + components.doubts().contradicted().iterator().next()
                             + ", so no leftover is deleted or overwritten; restart on the newest table"));
         }
         late.retainAll(listings.neverListed());
@@ -89,9 +89,11 @@ final class Findings {
                         examples(TroubleKind.SEGMENTS_STALE, 0, components.accounting().staleExtents().stream()),
                         examples(TroubleKind.SEGMENTS_GONE, 0, listings.missingExtents()),
                         examples(TroubleKind.SEGMENTS_UNKNOWN, 0, listings.unexplainedExtents()),
-                        counted(TroubleKind.SHARDS_DIFFER, guard.siblings().conflicts()),
+                        counted(
+                                TroubleKind.SHARDS_DIFFER,
+                                components.generations().conflicts()),
                         counted(TroubleKind.REFRESH_UNPROTECTED, repairs.unprotected()),
-                        counted(TroubleKind.TABLE_SUSPECT, guard.doubts().contradicted()),
+                        counted(TroubleKind.TABLE_SUSPECT, components.doubts().contradicted()),
                         new Finding(
                                 TroubleKind.DISKS_UNLISTED,
                                 silent.size(),
@@ -111,7 +113,7 @@ final class Findings {
         return Stream.of(
                         listings.missingExtents(),
                         repairs.extents().stream(),
-                        components.guard().siblings().conflicts().stream())
+                        components.generations().conflicts().stream())
                 .flatMap(ids -> ids)
                 .distinct()
                 .filter(this::isLost)
@@ -122,7 +124,7 @@ final class Findings {
     private boolean isLost(final long id) {
         try {
             final Extent extent = components.accounting().extent(id);
-            return extent != null && components.guard().isLost(extent);
+            return extent != null && components.evidence().collect(extent).isLost();
         } catch (final TableUnavailableException ignored) {
             return false;
         }

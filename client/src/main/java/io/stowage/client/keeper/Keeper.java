@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.Refusal;
+import io.stowage.client.keeper.internal.guard.Action;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentProtocol;
@@ -49,7 +50,8 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     private final LeaseOwners leaseOwners;
     private final RepairScan repairScan;
     private final Findings findings;
-    private final SegmentGuard guard;
+    private final SiblingCheck siblings;
+    private final Salvage salvage;
     private @Nullable KeeperChannel channel;
 
     /**
@@ -66,13 +68,51 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         accounting = components.accounting();
         chunks = components.chunks();
         calls = components.calls();
-        guard = components.guard();
+
         orphans = components.orphans();
         prefetcher = new Prefetcher(components);
         allocations = new Allocations(components, prefetcher);
         repairs = new Repairs(components, this::onSuspect);
         repairScan = new RepairScan(accounting, repairs);
-        comparisons = new DiskComparisons(components, repairs);
+        final SegmentReview review = new SegmentReview(
+                accounting.table(),
+                components.guardedTable(),
+                components.evidence(),
+                components.listings(),
+                components.generations(),
+                components.doubts(),
+                components.lease(),
+                components.writes(),
+                orphans,
+                repairs);
+        comparisons = new DiskComparisons(
+                chunks,
+                components.listings(),
+                components.lease(),
+                settings.compareIntervalNs,
+                chunk -> new DiskComparison(
+                        chunk,
+                        accounting,
+                        components.disks(),
+                        components.fencing(),
+                        components.listings(),
+                        review,
+                        calls));
+        siblings = new SiblingCheck(
+                accounting.table(),
+                components.guardedTable(),
+                components.evidence(),
+                components.generations(),
+                components.doubts(),
+                components.writes(),
+                repairs,
+                calls);
+        salvage = new Salvage(
+                components.guardedTable(),
+                components.evidence(),
+                components.listings(),
+                components.generations(),
+                repairs);
         tiering = new Tiering(components, repairs);
         conversions = tiering.conversions();
         attachments = new Attachments(components);
@@ -93,7 +133,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     public void attach(final ExtentProtocol protocol) {
         accounting.attach(protocol);
         tiering.attach(protocol);
-        protocol.reportSpread(accounting.index(), guard.listings()::isVerified);
+        protocol.reportSpread(accounting.index(), components.listings()::isVerified);
         repairs.pickMoves(protocol);
         protocol.takeMoves(components.settings().balances);
         protocol.repositions().maxRunning(components.settings().maxCopies);
@@ -101,7 +141,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     public int poll(final ExtentProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
-        guard.lease().onPoll(nowNs);
+        components.lease().onPoll(nowNs);
         final int work = pollComponents(protocol, nowNs);
         calls.reportErrors();
         return work;
@@ -117,18 +157,18 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
                 + allocations.poll(protocol, nowNs)
                 + leaseOwners.poll(nowNs);
         components.reports().poll(protocol, nowNs);
-        work += guard.proof().poll(channel(), nowNs);
+        work += components.proof().poll(channel(), nowNs);
         if (!chunks.isLoaded()
-                || !guard.proof().isAccepted()
+                || !components.proof().isAccepted()
                 || accounting.table().isReadOnly()) {
             return work;
         }
-        guard.fencing().poll();
+        components.fencing().poll();
         work += processChunkChanges(nowNs) + comparisons.poll(nowNs);
-        if (!guard.lease().isStarted()) {
+        if (!components.lease().isStarted()) {
             work += pollStartup(protocol, nowNs);
         }
-        if (guard.lease().isStarted()) {
+        if (components.lease().isStarted()) {
             components.hung().poll(components.writes().copies(), nowNs);
             work += repairScan.poll(nowNs)
                     + repairs.poll(protocol, nowNs)
@@ -144,17 +184,17 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     private int pollStartup(final ExtentProtocol protocol, final long nowNs) {
         final boolean isListed = comparisons.hasTriedAll();
         final int work = isListed ? judgeListings(protocol, nowNs) : 0;
-        if ((isListed && work == 0 && guard.proof().isStartRecorded())
+        if ((isListed && work == 0 && components.proof().isStartRecorded())
                 || nowNs - Objects.requireNonNull(firstListingAtNs) >= components.settings().startupWaitNs) {
-            guard.lease().onStarted();
-            guard.doubts().onStarted();
+            components.lease().onStarted();
+            components.doubts().onStarted();
             findings.onStarted();
         }
         return work;
     }
 
     private int judgeListings(final ExtentProtocol protocol, final long nowNs) {
-        return guard.siblings().poll(components, repairs, nowNs) + orphans.poll(protocol, repairs::isCopying, nowNs);
+        return siblings.poll(nowNs) + orphans.poll(protocol, nowNs);
     }
 
     private KeeperChannel channel() {
@@ -255,25 +295,19 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
             return true;
         }
         comparisons.onSuspect(chunk, nowNs);
-        if (!guard.mayMarkStale(extent, chunk, components.writes().isWriting(id))) {
+        final Action.StaleMark.Cause cause = components.writes().isWriting(id)
+                ? Action.StaleMark.Cause.MISSED_WRITE
+                : Action.StaleMark.Cause.UNREADABLE;
+        if (!components.guardedTable().markStale(extent, chunk, cause)) {
             return false;
         }
-        accounting.markStale(extent, chunk);
         repairs.review(id, nowNs);
         return true;
     }
 
     public boolean salvage(final long id, final long nowNs) throws IOException {
         final Extent extent = accounting.table().extentToChange(id);
-        if (extent == null
-                || !isReady()
-                || !guard.isLost(extent)
-                || isCopying(id)
-                || components.writes().isWriting(id)) {
-            return false;
-        }
-        repairs.review(id, nowNs);
-        return guard.siblings().salvage(extent);
+        return extent != null && isReady() && salvage.salvage(extent, nowNs);
     }
 
     public @Nullable ExtentWrite tryWrite(final long id, final long offset, final long length) {
@@ -281,7 +315,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     public FencingToken fencingToken() {
-        return guard.fencing().next();
+        return components.fencing().next();
     }
 
     public boolean isCopying(final long id) {
@@ -289,11 +323,11 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     public boolean knowsChunks() {
-        return chunks.isLoaded() && guard.proof().isAccepted();
+        return chunks.isLoaded() && components.proof().isAccepted();
     }
 
     public boolean isReady() {
-        return knowsChunks() && guard.lease().isStarted();
+        return knowsChunks() && components.lease().isStarted();
     }
 
     public @Nullable Chunk chunk(final int id) {
@@ -325,12 +359,12 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     public List<Long> unknownExtents() {
-        return guard.listings().unexplainedExtents().sorted().toList();
+        return components.listings().unexplainedExtents().sorted().toList();
     }
 
     /** Records the table's last changes with the server, before closing. Returns true while it waits for a reply. */
     public boolean recordTable() {
-        return guard.proof().flush(channel());
+        return components.proof().flush(channel());
     }
 
     /**
@@ -365,17 +399,17 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     public void bind(final KeeperChannel newChannel) {
         channel = newChannel;
         chunks.subscribeTo(newChannel.chunkListing());
-        guard.lease().bind(newChannel);
+        components.lease().bind(newChannel);
     }
 
     @Override
     public @Nullable Claim claim(final long nowNs) {
-        return guard.proof().claim(nowNs);
+        return components.proof().claim(nowNs);
     }
 
     @Override
     public void onTableAccepted(final long recordedId, final long recordedVersion) {
-        guard.proof().onAccepted(channel().sender(), recordedId, recordedVersion);
+        components.proof().onAccepted(channel().sender(), recordedId, recordedVersion);
     }
 
     @Override

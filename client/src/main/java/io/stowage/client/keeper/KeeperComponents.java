@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.internal.guard.Evidence;
+import io.stowage.client.keeper.internal.guard.OverwriteRules;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +18,15 @@ record KeeperComponents(
         KeeperCounters counters,
         ReportRequests reports,
         WriteGate writes,
-        SegmentGuard guard,
+        Listings listings,
+        SegmentGenerations generations,
+        TableProof proof,
+        TableDoubts doubts,
+        Lease lease,
+        Fencing fencing,
+        EvidenceCollector evidence,
+        Permits permits,
+        GuardedTable guardedTable,
         DestinationCheck destinations,
         HungDisks hung) {
     /** Stays below the server's limit for the excluded chunks of a request. */
@@ -29,24 +39,20 @@ record KeeperComponents(
         final Collection<Extent> extents = table.extents();
         final ExtentAccounting accounting = new ExtentAccounting(extents, access);
         final ChunkMap chunks = new ChunkMap();
-        final DiskAccess disks = new DiskAccess(daemons);
+        final DiskAccess disks = GuardedDisks.readOnly(daemons);
 
         final Lease lease = new Lease(settings);
         final Listings listings = new Listings(chunks, disks);
-        final SiblingCheck siblings = new SiblingCheck(accounting, listings, chunks, lease);
+        final SegmentGenerations generations = new SegmentGenerations(listings, lease);
         final DiskSurvey survey = new DiskSurvey(chunks, disks, access, settings.surveyTimeoutNs);
         final TableProof proof = new TableProof(access, table.loadTableIdentity(), extents, survey, settings.random);
         final TableDoubts doubts = new TableDoubts(proof, listings);
-        final SegmentGuard guard = new SegmentGuard(
-                daemons,
-                access,
-                chunks,
-                listings,
-                siblings,
-                proof,
-                doubts,
-                lease,
-                new Fencing(daemons.usesFencing(), proof, lease));
+        final Fencing fencing = new Fencing(disks.usesFencing(), proof, lease);
+        final WriteGate writes = new WriteGate(access, lease, fencing, generations);
+        final EvidenceCollector evidence =
+                new EvidenceCollector(access, chunks, disks, listings, generations, proof, doubts, lease, writes);
+        final Permits permits = new Permits(evidence, listings, access);
+        final GuardedDisks guardedDisks = new GuardedDisks(daemons, permits, fencing);
         accounting.setLayoutListeners(
                 extent -> {
                     proof.onInserted();
@@ -54,7 +60,7 @@ record KeeperComponents(
                 },
                 (before, after) -> {
                     proof.onChanged(before.id());
-                    listings.onChanged(before, after, chunk -> siblings.generation(before, chunk));
+                    listings.onChanged(before, after, chunk -> generations.generation(before, chunk));
                 });
         return new KeeperComponents(
                 settings,
@@ -62,17 +68,34 @@ record KeeperComponents(
                 chunks,
                 disks,
                 calls,
-                new OrphanCollector(guard, disks, calls),
+                new OrphanCollector(permits, guardedDisks, access, proof, listings, chunks, disks, calls),
                 new KeeperCounters(),
                 new ReportRequests(),
-                new WriteGate(guard),
-                guard,
-                new DestinationCheck(guard, disks, calls),
+                writes,
+                listings,
+                generations,
+                proof,
+                doubts,
+                lease,
+                fencing,
+                evidence,
+                permits,
+                new GuardedTable(accounting, evidence, permits),
+                new DestinationCheck(guardedDisks, evidence, access, chunks, listings, disks, calls),
                 new HungDisks());
     }
 
-    Listings listings() {
-        return guard.listings();
+    /** Returns the chunks whose segment of the extent must not be overwritten by a copy within its tier. */
+    List<Integer> keptChunks(final Extent extent, final boolean isLastResort) {
+        if (listings.strays(extent.id()).isEmpty()) {
+            return List.of();
+        }
+        final Evidence known = evidence.collect(extent);
+        return known.strays().stream()
+                .filter(stray -> stray.place().tier() == known.entry().tier())
+                .filter(stray -> OverwriteRules.reasonToKeep(known, stray, isLastResort) != null)
+                .map(stray -> stray.place().chunk())
+                .toList();
     }
 
     /** Returns the chunks that cannot be listed, or on which copies or a deletion of the extent's segment hang. */
@@ -89,7 +112,7 @@ record KeeperComponents(
 
     /** Returns the chunks to read an extent from: those that the guard allows, except hung ones. */
     List<Integer> sources(final Extent extent) {
-        return guard.sources(extent).stream()
+        return evidence.collect(extent).sources().stream()
                 .filter(chunk -> !hung.chunks().contains(chunk))
                 .toList();
     }

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
@@ -21,9 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the disks hold, from their listings and the keeper's later changes. To save memory, it keeps only the differences
- * from the table: missing segments and {@link Stray strays}. {@link SiblingCheck} has those that are ahead of the table.
+ * from the table: missing segments and {@link Stray strays}. {@link SegmentGenerations} has those that are ahead of the table.
  */
 final class Listings {
+    /** After this time, copies do not wait for an outstanding listing. */
+    static final long UNRESPONSIVE_NS = TimeUnit.SECONDS.toNanos(30);
+
     private static final class Disk {
         final Set<Stray> strays = new LinkedHashSet<>();
         final Set<Stray> unexplained = new LinkedHashSet<>();
@@ -75,13 +79,14 @@ final class Listings {
         return ++sequence;
     }
 
-    /** Returns whether a listing that began after {@code since} has finished. If not, requests one. */
-    boolean awaitListing(final int chunk, final long since) {
-        if (disk(chunk).listedAt <= since) {
-            requests.add(chunk);
-            return false;
-        }
-        return !chunks.isChanged(chunk);
+    /** Returns the sequence at which the chunk's last finished listing began; 0 if it has changed since. */
+    long listedAt(final int chunk) {
+        final Disk disk = disks.get(chunk);
+        return disk == null || chunks.isChanged(chunk) ? 0 : disk.listedAt;
+    }
+
+    void requestListing(final int chunk) {
+        requests.add(chunk);
     }
 
     /** Passes on each chunk whose listing is awaited. */
@@ -96,12 +101,9 @@ final class Listings {
         return disk == null || !disk.unconfirmed.containsKey(extent);
     }
 
-    /** Returns whether the extent's segments on these chunks are all confirmed. Requests listings for the others. */
-    boolean awaitConfirmation(final long extent, final List<Integer> holders) {
-        final List<Integer> awaited =
-                holders.stream().filter(chunk -> !isConfirmed(extent, chunk)).toList();
-        confirmationRequests.addAll(awaited);
-        return awaited.isEmpty();
+    /** Requests a listing that confirms new segments. It may be delayed, so that many of them share it. */
+    void requestConfirmation(final int chunk) {
+        confirmationRequests.add(chunk);
     }
 
     /** Passes on each chunk with a segment whose confirmation is awaited. */
@@ -181,14 +183,8 @@ final class Listings {
         affected.computeIfAbsent(chunk, this::disk).missing.put(extent, began);
     }
 
-    /** Returns the chunks of the extent's current segments, except those whose listing lacks it or has it outdated. */
-    List<Integer> present(final Extent extent) {
-        return extent.currentChunks().stream()
-                .filter(chunk -> !isMissing(extent.id(), chunk))
-                .toList();
-    }
-
-    private boolean isMissing(final long extent, final int chunk) {
+    /** Returns whether the chunk's last listing lacked the extent's current segment, or had it outdated. */
+    boolean isMissing(final long extent, final int chunk) {
         final Disk disk = disks.get(chunk);
         return disk != null && disk.missing.containsKey(extent);
     }
@@ -220,6 +216,46 @@ final class Listings {
         }
         stray.sequence = Math.max(seen, stray.sequence);
         return stray;
+    }
+
+    /**
+     * Records a stray that a listing has shown, and that the table does not have as current.
+     *
+     * @param extent the table's entry, or null.
+     * @param isStartup whether the keeper is still waiting for the first listings.
+     */
+    Stray onFound(
+            final int chunk,
+            final DiskSegment segment,
+            final @Nullable Extent extent,
+            final long began,
+            final boolean isStartup,
+            final long nowNs) {
+        final boolean isNew = straysAt(segment).isEmpty();
+        final Stray stray = onStray(chunk, segment, began);
+        if (isNew) {
+            stray.foundAt = isStartup ? 0 : sequence();
+            stray.foundAtNs = nowNs;
+        }
+        if (extent != null && stray.isInPlaceOf(extent)) {
+            stray.index = extent.indexOf(chunk);
+        }
+        return stray;
+    }
+
+    /** Records whether a failed copy could not even create its segment at this place. */
+    void onCopyFailed(final DiskSegment place, final boolean isUnwritable) {
+        straysAt(place).forEach(stray -> stray.isUnwritable = isUnwritable);
+    }
+
+    void setUnrecordedCopy(final Stray stray, final boolean isUnrecordedCopy) {
+        stray.isUnrecordedCopy = isUnrecordedCopy;
+    }
+
+    /** Returns whether a first listing showed an unreferenced copy of the extent with at least this generation. */
+    boolean hasUnrecordedCopy(final long extent, final long generation) {
+        return strays(extent).stream()
+                .anyMatch(stray -> stray.isUnrecordedCopy && stray.segment.generation() >= generation);
     }
 
     void setUnexplained(final Stray stray, final boolean isUnexplained) {

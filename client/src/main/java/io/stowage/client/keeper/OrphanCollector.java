@@ -1,6 +1,9 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.keeper.SegmentGuard.Verdict;
+import io.stowage.client.keeper.internal.guard.Action;
+import io.stowage.client.keeper.internal.guard.SegmentGuard;
+import io.stowage.client.keeper.internal.guard.Verdict;
+import io.stowage.client.keeper.internal.guard.Verdict.Permit;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.codecs.ApplicationCall;
 import java.util.Collections;
@@ -12,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -31,7 +33,11 @@ final class OrphanCollector {
 
     private record Deletion(int chunk, long startNs) {}
 
-    private final SegmentGuard guard;
+    private final Permits permits;
+    private final GuardedDisks guardedDisks;
+    private final TableAccess table;
+    private final TableProof proof;
+    private final Listings listings;
     private final ChunkMap chunks;
     private final DiskAccess disks;
     private final CallDispatcher calls;
@@ -53,9 +59,21 @@ final class OrphanCollector {
     private IntConsumer suspectListener = ignored -> {};
     private boolean isReported;
 
-    OrphanCollector(final SegmentGuard guard, final DiskAccess disks, final CallDispatcher calls) {
-        this.guard = guard;
-        chunks = guard.chunks();
+    OrphanCollector(
+            final Permits permits,
+            final GuardedDisks guardedDisks,
+            final TableAccess table,
+            final TableProof proof,
+            final Listings listings,
+            final ChunkMap chunks,
+            final DiskAccess disks,
+            final CallDispatcher calls) {
+        this.permits = permits;
+        this.guardedDisks = guardedDisks;
+        this.table = table;
+        this.proof = proof;
+        this.listings = listings;
+        this.chunks = chunks;
         this.disks = disks;
         this.calls = calls;
     }
@@ -113,11 +131,8 @@ final class OrphanCollector {
     /**
      * Starts deleting the orphans (segments that the extent table does not refer to) that are safe to delete now, and
      * returns the number checked.
-     *
-     * @param isCopying tests whether an extent is being copied or converted; its new segments are on disk before they
-     *     are in the table.
      */
-    int poll(final ExtentProtocol protocol, final LongPredicate isCopying, final long nowNs) {
+    int poll(final ExtentProtocol protocol, final long nowNs) {
         if (!chunks.isCurrent(protocol)) {
             return 0;
         }
@@ -133,7 +148,7 @@ final class OrphanCollector {
                         && (segment = waiting.pollDue(nowNs)) != null;
                 work++) {
             try {
-                review(protocol, segment, isCopying, nowNs);
+                review(protocol, segment, nowNs);
             } catch (final TableUnavailableException ignored) {
                 waiting.add(segment, nowNs + RETRY_NS);
             }
@@ -141,21 +156,19 @@ final class OrphanCollector {
         return work;
     }
 
-    private void review(
-            final ExtentProtocol protocol, final DiskSegment segment, final LongPredicate isCopying, final long nowNs) {
+    private void review(final ExtentProtocol protocol, final DiskSegment segment, final long nowNs) {
         final Chunk chunk = chunks.get(segment.chunk());
-        final Extent extent = guard.table().extent(segment.extent());
+        final Extent extent = table.extent(segment.extent());
         if (extent != null) {
             suspectLateDeletions(extent);
         }
         final Set<Integer> lost = lostBeforeMove.getOrDefault(segment, Set.of());
-        final Verdict verdict = !segment.belongsTo(extent) && isCopying.test(segment.extent())
-                ? Verdict.WAIT
-                : guard.judgeDeletion(segment, extent, lost);
-        if (verdict == Verdict.REFUSED && !segment.belongsTo(extent)) {
-            guard.listings().straysAt(segment).forEach(stray -> guard.listings().setUnexplained(stray, true));
+        final Verdict verdict = permits.request(segment.extent(), extent, new Action.Deletion(segment.place(), lost));
+        final boolean isRefused = verdict instanceof Verdict.Refusal;
+        if (isRefused && !segment.belongsTo(extent)) {
+            listings.straysAt(segment).forEach(stray -> listings.setUnexplained(stray, true));
         }
-        if (chunk == null || !chunk.isAlive() || verdict == Verdict.REFUSED) {
+        if (chunk == null || !chunk.isAlive() || isRefused) {
             // If the segment is an orphan after all, the next disk comparison finds it.
             lostBeforeMove.remove(segment);
             failedDeletions.remove(segment.withoutGeneration());
@@ -165,15 +178,14 @@ final class OrphanCollector {
             protocol.reportSpace();
         }
         if (!isReported
-                || verdict == Verdict.WAIT
+                || !(verdict instanceof Permit permit)
                 || Collections.frequency(stalled.values(), chunk.id()) >= MAX_STALLED_PER_CHUNK) {
             waiting.add(
-                    segment,
-                    nowNs + (isReported && !guard.proof().isRecorded(segment.extent()) ? RETRY_NS / 10 : RETRY_NS));
+                    segment, nowNs + (isReported && !proof.isRecorded(segment.extent()) ? RETRY_NS / 10 : RETRY_NS));
         } else if (deleting.putIfAbsent(segment.extent(), new Deletion(chunk.id(), nowNs)) == null) {
             lostBeforeMove.remove(segment);
             failedDeletions.remove(segment.withoutGeneration());
-            delete(verdict, chunk, segment, nowNs);
+            delete(permit, chunk, segment, nowNs);
         } else {
             waiting.add(segment, nowNs + RETRY_NS / 10);
         }
@@ -191,15 +203,15 @@ final class OrphanCollector {
         }
     }
 
-    private void delete(final Verdict verdict, final Chunk chunk, final DiskSegment segment, final long nowNs) {
+    private void delete(final Permit permit, final Chunk chunk, final DiskSegment segment, final long nowNs) {
         calls.start(
                 ApplicationCall.DELETE,
                 chunk.id(),
                 "delete the segment of extent " + segment.extent() + " on chunk " + chunk.id(),
-                () -> guard.delete(verdict, chunk, segment).thenApply(ignored -> segment),
+                () -> guardedDisks.delete(permit, chunk).thenApply(ignored -> segment),
                 ignored -> {
                     onEnded(segment);
-                    guard.listings().onReplaced(segment);
+                    listings.onReplaced(segment);
                 },
                 () -> {
                     onEnded(segment);

@@ -1,7 +1,12 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.keeper.RepairPlan.Avoided;
-import io.stowage.client.keeper.SegmentGuard.Verdict;
+import io.stowage.client.keeper.internal.guard.Action.Overwrite;
+import io.stowage.client.keeper.internal.guard.Evidence.Place;
+import io.stowage.client.keeper.internal.guard.OverwriteRules;
+import io.stowage.client.keeper.internal.guard.SegmentGuard;
+import io.stowage.client.keeper.internal.guard.Verdict;
+import io.stowage.client.keeper.internal.guard.Verdict.Permit;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.MovableSegments;
 import io.stowage.client.space.MovePicker;
@@ -129,10 +134,10 @@ final class Repairs implements MovableSegments {
     }
 
     private Avoided avoided(final Extent extent, final int failingChunk, final boolean isLastResort) {
-        final List<Integer> excluded = new ArrayList<>(components.guard().keptChunks(extent, isLastResort));
+        final List<Integer> excluded = new ArrayList<>(components.keptChunks(extent, isLastResort));
         excluded.addAll(components.unusableChunks(extent.id()));
         if (components.listings().strays(extent.id()).stream()
-                .anyMatch(stray -> stray.disk == failingChunk && stray.isUnwritable)) {
+                .anyMatch(stray -> stray.disk() == failingChunk && stray.isUnwritable())) {
             // Otherwise it remains the last choice, and no other stale segment gets its turn.
             excluded.add(failingChunk);
         }
@@ -254,7 +259,7 @@ final class Repairs implements MovableSegments {
             // If another chunk is avoided, a destination exists, and the copies to it may have failed because of their
             // source.
             job.isLastResort |= (job.avoidedChunk == 0 || extent.indexOf(job.avoidedChunk) >= 0)
-                    && !components.guard().keptChunks(extent, false).isEmpty();
+                    && !components.keptChunks(extent, false).isEmpty();
             if (!Objects.equals(planRepair(extent, job), job.plan)) {
                 review(job.extent, nowNs);
             }
@@ -309,7 +314,7 @@ final class Repairs implements MovableSegments {
     }
 
     boolean isCopying(final long extent) {
-        return components.writes().isCopying(extent) || accounting.table().isInDoubt(extent);
+        return components.writes().isCopying(extent);
     }
 
     /**
@@ -437,26 +442,22 @@ final class Repairs implements MovableSegments {
         final int destination = reposition.destination();
         final List<Integer> sources = job.sources(reposition.readFrom(), components.sources(extent));
         final Overwrite overwrite = new Overwrite(
-                extent,
                 sources,
-                List.of(components.disks().segment(job.extent, extent.kind(), destination, 0)),
+                List.of(new Place(destination, components.disks().tierOf(extent.kind()))),
                 job.since,
                 job.isLastResort);
-        final Verdict verdict = components.guard().judge(overwrite);
-        if (verdict == Verdict.REFUSED) {
+        final Verdict verdict = components.permits().request(extent, overwrite);
+        if (verdict instanceof Verdict.Refusal refusal) {
             calls.reportThrottled(
                     "copy a segment of extent " + job.extent + " to chunk " + destination,
-                    new IllegalStateException(
-                            sources.isEmpty()
-                                    ? "its sources are missing, differ or hang"
-                                    : "one of the disks cannot be listed"));
+                    new IllegalStateException(refusal.rule().text()));
             endAsFailed(protocol, job, reposition);
             return true;
         }
-        if (verdict == Verdict.WAIT || orphans.isDeleting(job.extent, List.of(destination))) {
+        if (!(verdict instanceof Permit permit) || orphans.isDeleting(job.extent, List.of(destination))) {
             return false;
         }
-        if (components.guard().isUnprotected(overwrite)) {
+        if (OverwriteRules.isUnprotected(components.evidence().collect(extent), overwrite)) {
             running.onUnprotected(job.extent, nowNs);
         }
         final Copy copy = new Copy(
@@ -464,7 +465,7 @@ final class Repairs implements MovableSegments {
                 plan.index(),
                 sources.stream().map(this::chunk).toList(),
                 chunk(destination),
-                components.guard().fencing().next());
+                components.fencing().next());
         job.isAwaitingCall = true;
         job.copy = copy;
         job.refusedSinceNs = null;
@@ -480,7 +481,7 @@ final class Repairs implements MovableSegments {
                 ApplicationCall.COPY,
                 reposition.destination(),
                 "copy a segment of extent " + job.extent + " to chunk " + reposition.destination(),
-                () -> components.destinations().copy(overwrite, copy),
+                () -> components.destinations().copy(permit, copy, copy.progress()),
                 generation -> store(protocol, job, reposition, copy, generation),
                 () -> fail(protocol, job, reposition, copy));
         return true;
@@ -575,8 +576,9 @@ final class Repairs implements MovableSegments {
             markSuspect(reposition.destination());
             components
                     .listings()
-                    .straysAt(segment(copy, reposition.destination()))
-                    .forEach(stray -> stray.isUnwritable = copy.progress().hasFailedToCreate());
+                    .onCopyFailed(
+                            segment(copy, reposition.destination()),
+                            copy.progress().hasFailedToCreate());
         }
         copy.sources().forEach(source -> markSuspect(source.id()));
     }

@@ -1,72 +1,80 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.keeper.SegmentGuard.Verdict;
+import io.stowage.client.keeper.internal.guard.Action;
+import io.stowage.client.keeper.internal.guard.Verdict;
 import io.stowage.client.space.ExtentProtocol;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** Adds or drops one replica in the table, for {@link Conversions}. Repairs and orphan collection do the rest. */
-record ReplicaCounts(KeeperComponents components, ConversionSpread spread) {
-    boolean awaitsListings(final ConversionJob job, final Extent extent) {
-        return job.plan.step() == ConversionPlan.Step.DROP_REPLICA
-                && components.guard().judgeDrop(extent, job.since) == Verdict.WAIT;
+/** Adds or drops one replica in the table, for a conversion. Repairs and orphan collection do the rest. */
+final class ReplicaCounts {
+    private final ExtentAccounting accounting;
+    private final GuardedTable guardedTable;
+    private final Permits permits;
+    private final ChunkMap chunks;
+    private final DiskAccess disks;
+    private final WriteGate writes;
+    private final OrphanCollector orphans;
+    private final CallDispatcher calls;
+
+    ReplicaCounts(
+            final ExtentAccounting accounting,
+            final GuardedTable guardedTable,
+            final Permits permits,
+            final ChunkMap chunks,
+            final DiskAccess disks,
+            final WriteGate writes,
+            final OrphanCollector orphans,
+            final CallDispatcher calls) {
+        this.accounting = accounting;
+        this.guardedTable = guardedTable;
+        this.permits = permits;
+        this.chunks = chunks;
+        this.disks = disks;
+        this.writes = writes;
+        this.orphans = orphans;
+        this.calls = calls;
     }
 
-    /** Returns the extent with the job's replica count, or null if it cannot spare a replica now. */
-    @Nullable
-    Extent resize(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
-        final List<Segment> segments = new ArrayList<>(extent.segments());
-        if (job.plan.step() == ConversionPlan.Step.ADD_REPLICA) {
-            segments.add(new Segment(job.destinations.getFirst(), true));
-        } else if (mayDrop(protocol, job, extent)) {
-            segments.remove(extent.indexOf(spread.surplus(extent, components.policy(extent))));
-        } else {
-            return null;
+    void add(final ConversionJob job, final Extent extent, final TableAccess.Outcome outcome) {
+        try {
+            accounting.addReplica(extent, job.destinations.getFirst(), job.version, outcome);
+        } catch (final IOException notSaved) {
+            calls.reportThrottled("save extent " + extent.id(), notSaved);
         }
-        return new Extent(extent.id(), job.plan.target(), extent.generation(), segments);
     }
 
-    /** A node may have been cleared to stop on the basis of the replica that would go. */
-    private boolean mayDrop(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
-        return components.chunks().isCurrent(protocol)
-                && !components.writes().isWriting(extent.id())
-                && components.guard().judgeDrop(extent, job.since) == Verdict.ALLOWED
+    Verdict judgeDrop(final ConversionJob job, final Extent extent) {
+        return permits.request(extent, new Action.ReplicaDrop(job.since));
+    }
+
+    /** Returns false during a write, and if a node may have been cleared to stop on the basis of a replica that would go. */
+    boolean isQuiet(final ExtentProtocol protocol, final Extent extent) {
+        return chunks.isCurrent(protocol)
+                && !writes.isWriting(extent.id())
                 && extent.currentChunks().stream().noneMatch(protocol::isInMaintenance);
     }
 
-    void save(
+    /** Removes the replica on a chunk from the table, releases its space and queues it for deletion. */
+    void drop(
             final ExtentProtocol protocol,
-            final Extent before,
-            final Extent after,
-            final long version,
+            final ConversionJob job,
+            final Extent extent,
+            final int chunk,
             final long nowNs,
             final TableAccess.Outcome outcome) {
-        final List<Segment> dropped = new ArrayList<>(before.segments());
-        dropped.removeAll(after.segments());
         try {
-            components.accounting().change(before, after, isStored -> {
-                if (isStored && dropped.isEmpty()) {
-                    components.accounting().recordVersion(after.id(), version);
-                } else if (isStored) {
-                    components.accounting().drop(protocol, before, dropped.getFirst());
-                    components
-                            .orphans()
-                            .add(
-                                    components
-                                            .disks()
-                                            .segment(
-                                                    before.id(),
-                                                    before.kind(),
-                                                    dropped.getFirst().chunk(),
-                                                    0),
-                                    nowNs);
+            final boolean isPermitted = guardedTable.dropReplica(extent, chunk, job.since, isStored -> {
+                if (isStored) {
+                    accounting.drop(protocol, extent, extent.segments().get(extent.indexOf(chunk)));
+                    orphans.add(disks.segment(extent.id(), extent.kind(), chunk, 0), nowNs);
                 }
                 outcome.onKnown(isStored);
             });
+            if (!isPermitted) {
+                outcome.onKnown(false);
+            }
         } catch (final IOException notSaved) {
-            components.calls().reportThrottled("save extent " + before.id(), notSaved);
+            calls.reportThrottled("save extent " + extent.id(), notSaved);
         }
     }
 }

@@ -2,7 +2,10 @@ package io.stowage.client.keeper;
 
 import org.jspecify.annotations.Nullable;
 
-/** A segment that exists on a disk, but that the table does not have as current: a stale, leftover or unknown one. */
+/**
+ * A segment that exists on a disk, but that the table does not have as current: a stale, leftover or unknown one. Only
+ * {@link Listings} changes it.
+ */
 final class Stray {
     /** The chunk that holds it now; that of {@link #segment} is the id under which it was written. */
     final int disk;
@@ -31,6 +34,31 @@ final class Stray {
     Stray(final int disk, final DiskSegment segment) {
         this.disk = disk;
         this.segment = segment;
+    }
+
+    int disk() {
+        return disk;
+    }
+
+    DiskSegment segment() {
+        return segment;
+    }
+
+    int index() {
+        return index;
+    }
+
+    long foundAt() {
+        return foundAt;
+    }
+
+    @Nullable
+    Long foundAtNs() {
+        return foundAtNs;
+    }
+
+    boolean isUnwritable() {
+        return isUnwritable;
     }
 
     /** Returns whether the table has a segment of the extent here, which is then stale or outdated. */

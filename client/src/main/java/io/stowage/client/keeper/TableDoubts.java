@@ -65,16 +65,15 @@ final class TableDoubts {
 
     /** Handles a segment that lacks the writes up to {@code generation}, which its siblings have. */
     void onBehind(final long extent, final long generation) {
-        if (listings.strays(extent).stream()
-                .anyMatch(stray -> stray.isUnrecordedCopy && stray.segment.generation() >= generation)) {
+        if (listings.hasUnrecordedCopy(extent, generation)) {
             contradicted.add(extent);
         }
     }
 
     void onUnreferenced(final Stray stray, final @Nullable Extent extent) {
-        final DiskSegment segment = stray.segment;
-        if (isEvidence(stray.disk) && segment.generation() > 0 && segment.chunk() == stray.disk) {
-            stray.isUnrecordedCopy = extent != null && segment.generation() >= extent.generation();
+        final DiskSegment segment = stray.segment();
+        if (isEvidence(stray.disk()) && segment.generation() > 0 && segment.chunk() == stray.disk()) {
+            listings.setUnrecordedCopy(stray, extent != null && segment.generation() >= extent.generation());
             checkForUnrecordedMove(segment.extent());
             if (unchecked.contains(segment.extent())) {
                 contradicted.add(segment.extent());

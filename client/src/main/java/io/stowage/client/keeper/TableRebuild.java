@@ -86,7 +86,7 @@ public final class TableRebuild {
      */
     public TableRebuild(final ExtentTable table, final Disks disks, final Kinds kinds) {
         this.table = table;
-        this.disks = new DiskAccess(disks);
+        this.disks = GuardedDisks.readOnly(disks);
         this.kinds = kinds;
     }
 

@@ -15,15 +15,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteGate {
     private final TableAccess table;
-    private final SegmentGuard guard;
+    private final Lease lease;
+    private final Fencing fencing;
+    private final SegmentGenerations generations;
     private final Long2LongCounterMap openWrites = new Long2LongCounterMap(0);
     private final Map<Long, CopyProgress> copies = new LinkedHashMap<>();
 
     private @Nullable StowageException stopCause;
 
-    WriteGate(final SegmentGuard guard) {
-        this.guard = guard;
-        table = guard.table();
+    WriteGate(final TableAccess table, final Lease lease, final Fencing fencing, final SegmentGenerations generations) {
+        this.table = table;
+        this.lease = lease;
+        this.fencing = fencing;
+        this.generations = generations;
     }
 
     /** Fails all further writes: one that waits might wait forever, and another keeper's copies would miss the rest. */
@@ -48,8 +52,9 @@ final class WriteGate {
         return openWrites.containsKey(extent);
     }
 
+    /** Returns whether a copy or conversion of the extent is running, or the outcome of its last save is unknown. */
     boolean isCopying(final long extent) {
-        return copies.containsKey(extent);
+        return copies.containsKey(extent) || table.isInDoubt(extent);
     }
 
     @Nullable
@@ -64,15 +69,15 @@ final class WriteGate {
                     stopCause.reason());
         }
         final CopyProgress copy = copyOf(extent);
-        if (!guard.lease().admitsWrites()
-                || !guard.fencing().isReady()
+        if (!lease.admitsWrites()
+                || !fencing.isReady()
                 || table.isInDoubt(extent)
                 || (copy != null && !copy.admitWrite(table, openWrites.containsKey(extent)))) {
             return null;
         }
-        guard.siblings().onWrite(extent);
+        generations.onWrite(extent);
         openWrites.incrementAndGet(extent);
-        return new ExtentWrite(this, extent, offset, length, guard.fencing().next());
+        return new ExtentWrite(this, extent, offset, length, fencing.next());
     }
 
     void onClosed(final long extent, final long offset, final long length) {
@@ -94,7 +99,7 @@ final class WriteGate {
         int work = 0;
         // A step may call the keeper, and thereby end another copy.
         for (final CopyProgress copy : List.copyOf(copies.values())) {
-            work += copy.poll(guard, isWriting(copy.extentId()), nowNs);
+            work += copy.poll(table, lease, isWriting(copy.extentId()), nowNs);
         }
         return work;
     }
