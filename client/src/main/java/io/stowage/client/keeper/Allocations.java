@@ -85,6 +85,7 @@ final class Allocations {
     private record Grant(PendingAllocation allocation, Extent extent) {}
 
     private final ExtentAccounting accounting;
+    private final TableAccess table;
     private final boolean savesTogether;
     private final ChunkMap chunks;
     private final UsedIds usedIds;
@@ -115,14 +116,22 @@ final class Allocations {
     /** When the loss of a reply was last detected; null if never. */
     private @Nullable Long replyLostAtNs;
 
-    Allocations(final KeeperComponents components, final Prefetcher prefetcher) {
+    Allocations(
+            final Prefetcher prefetcher,
+            final UsedIds usedIds,
+            final ExtentAccounting accounting,
+            final TableAccess table,
+            final ChunkMap chunks,
+            final KeeperCounters counters,
+            final ReportRequests reports) {
         this.prefetcher = prefetcher;
-        accounting = components.accounting();
-        savesTogether = accounting.table().overridesSaveTogether();
-        chunks = components.chunks();
-        usedIds = new UsedIds(components.listings(), components.doubts(), components.lease());
-        counters = components.counters();
-        reports = components.reports();
+        this.usedIds = usedIds;
+        this.accounting = accounting;
+        this.table = table;
+        this.chunks = chunks;
+        this.counters = counters;
+        this.reports = reports;
+        savesTogether = table.overridesSaveTogether();
     }
 
     CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy, final long timeNs) {
@@ -168,7 +177,7 @@ final class Allocations {
                 return false;
             }
             allocation.isWritten = true;
-            if (accounting.table().isInDoubt(allocation.id)) {
+            if (table.isInDoubt(allocation.id)) {
                 // The placement is used, so the reply to a request in flight must not decide this allocation.
                 if (inFlight.values().remove(allocation)) {
                     scheduleRetry(allocation, RETRY_DELAY_NS);
@@ -258,7 +267,7 @@ final class Allocations {
                                 Reason.NONE));
             } else if (prefetcher.isEnabled() && takeFromStock(allocation)) {
                 pending.remove(allocation.id, allocation);
-            } else if (accounting.table().isInDoubt(allocation.id)) {
+            } else if (table.isInDoubt(allocation.id)) {
                 scheduleRetry(allocation, RETRY_DELAY_NS);
             } else if (!sendRequest(protocol, allocation)) {
                 due.add(allocation, nowNs + SEND_RETRY_NS);
@@ -429,7 +438,7 @@ final class Allocations {
         final List<Grant> grants = List.copyOf(unsaved);
         unsaved.clear();
         final Map<Long, IOException> failures =
-                accounting.table().insertAll(grants.stream().map(Grant::extent).toList(), accounting::removeUnsaved);
+                table.insertAll(grants.stream().map(Grant::extent).toList(), accounting::removeUnsaved);
         for (final Grant grant : grants) {
             final IOException failure = failures.get(grant.extent.id());
             if (failure == null) {

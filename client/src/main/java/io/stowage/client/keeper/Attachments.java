@@ -25,7 +25,10 @@ final class Attachments {
     private record Attachment(
             int node, long sinceNs, ExtentKind kind, int localChunk, int formerNode, int formerChunk) {}
 
-    private final KeeperComponents components;
+    private final ExtentAccounting accounting;
+    private final ChunkMap chunks;
+    private final ReportRequests reports;
+    private final KeeperSettings settings;
     private final Long2ObjectHashMap<Attachment> byExtent = new Long2ObjectHashMap<>();
 
     /** The nominal bytes of local replicas (those on the node that uses their volume), by chunk and space class. */
@@ -34,8 +37,15 @@ final class Attachments {
     private long attached;
     private long local;
 
-    Attachments(final KeeperComponents components) {
-        this.components = components;
+    Attachments(
+            final ExtentAccounting accounting,
+            final ChunkMap chunks,
+            final ReportRequests reports,
+            final KeeperSettings settings) {
+        this.accounting = accounting;
+        this.chunks = chunks;
+        this.reports = reports;
+        this.settings = settings;
     }
 
     /**
@@ -62,16 +72,13 @@ final class Attachments {
         if (extent == null) {
             return;
         }
-        final boolean mayMove = nowNs - sinceNs >= components.settings().attachmentDelayNs;
-        components
-                .accounting()
-                .index()
-                .attach(id, extent.kind().dataShards() == 0 ? node : 0, policy.preferredZone(), mayMove);
+        final boolean mayMove = nowNs - sinceNs >= settings.attachmentDelayNs;
+        accounting.index().attach(id, extent.kind().dataShards() == 0 ? node : 0, policy.preferredZone(), mayMove);
         if (previous == null
-                ? current != null && components.accounting().isReported(id)
+                ? current != null && accounting.isReported(id)
                 : !isSameNode || former != previous.formerNode) {
             // The ledger has not changed, so no report would be due.
-            components.reports().request();
+            reports.request();
         }
     }
 
@@ -84,7 +91,7 @@ final class Attachments {
      * @param attachedNs how long that has been so.
      */
     private int formerNode(final @Nullable Attachment previous, final int node, final long attachedNs) {
-        final KeeperSettings settings = components.settings();
+
         if (previous == null || attachedNs - settings.attachmentDelayNs >= settings.policyScanIntervalNs) {
             return 0;
         }
@@ -114,7 +121,7 @@ final class Attachments {
 
     private int localChunk(final Extent extent, final int node) {
         for (final Segment segment : extent.segments()) {
-            if (components.chunks().isOn(segment.chunk(), node)) {
+            if (chunks.isOn(segment.chunk(), node)) {
                 return segment.chunk();
             }
         }

@@ -98,8 +98,4 @@ public final class Conversion {
     CopyProgress progress() {
         return progress;
     }
-
-    void cancel() {
-        progress.cancel();
-    }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.collections.Int2IntCounterMap;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,7 @@ final class ConversionRetries {
      * @param obstacle the reason to report in health findings, or {@code NONE}.
      * @param avoided a chunk that the next reservation excludes, or 0.
      */
-    private record Backoff(int tries, long untilNs, PolicyObstacle obstacle, int avoided) {}
+    private record Backoff(int tries, long untilNs, PolicyObstacle obstacle, int avoided, String reason) {}
 
     private record Demand(ConversionPlan.Lane lane, ExtentKind target, int pool) {}
 
@@ -56,7 +57,7 @@ final class ConversionRetries {
      */
     private record Refused(Int2IntCounterMap counters, int key) {}
 
-    private static final Backoff NONE = new Backoff(0, 0, PolicyObstacle.NONE, 0);
+    private static final Backoff NONE = new Backoff(0, 0, PolicyObstacle.NONE, 0, "");
 
     /** The backoffs: after failures by extent id, after refusals by {@link Demand} or {@link InPlace}. */
     private final Map<Object, Backoff> backoffs = new HashMap<>();
@@ -85,6 +86,17 @@ final class ConversionRetries {
         return !isActive(backoffs.getOrDefault(extent, NONE), nowNs);
     }
 
+    /** Returns why {@link #admit} would return false, or null. Unlike that method, it counts nothing. */
+    @Nullable
+    String reasonToWait(final long extent, final ConversionPlan plan, final long nowNs) {
+        return Stream.of(demand(extent, plan), extent)
+                .map(key -> backoffs.getOrDefault(key, NONE))
+                .filter(backoff -> isActive(backoff, nowNs))
+                .map(Backoff::reason)
+                .findFirst()
+                .orElse(null);
+    }
+
     int failures(final long extent) {
         return backoffs.getOrDefault(extent, NONE).tries;
     }
@@ -102,10 +114,15 @@ final class ConversionRetries {
      * row make it a health finding. If {@code areSuspect}, every second retry excludes one of the chunks in
      * {@code destinations}, in turn: the failure does not identify the faulty one, and there may be no alternative.
      */
-    void onFailed(final long extent, final List<Integer> destinations, final boolean areSuspect, final long nowNs) {
+    void onFailed(
+            final long extent,
+            final List<Integer> destinations,
+            final boolean areSuspect,
+            final String reason,
+            final long nowNs) {
         final int tries = failures(extent) + 1;
         final int avoided = tries % 2 == 0 && areSuspect ? destinations.get((tries / 2 - 1) % destinations.size()) : 0;
-        put(extent, new Backoff(tries, nowNs + backoffNs(tries, MAX_BACKOFF_NS), PolicyObstacle.NONE, avoided));
+        put(extent, new Backoff(tries, nowNs + backoffNs(tries, MAX_BACKOFF_NS), PolicyObstacle.NONE, avoided, reason));
         if (tries >= FAILURES_TO_REPORT && !destinations.isEmpty()) {
             failing.put(extent, destinations);
         }
@@ -136,6 +153,7 @@ final class ConversionRetries {
             final ConversionPlan plan,
             final PolicyObstacle obstacle,
             final boolean isTransient,
+            final String reason,
             final long nowNs) {
         final Object demand = demand(extent, plan);
         final Backoff last = backoffs.getOrDefault(demand, NONE);
@@ -146,7 +164,8 @@ final class ConversionRetries {
                 tries,
                 nowNs + backoffNs(tries, longestNs),
                 !isTransient || tries >= TRANSIENT_REFUSALS_TO_REPORT ? obstacle : PolicyObstacle.NONE,
-                0);
+                0,
+                reason);
         put(demand, backoff);
         count(extent, plan, backoff);
         return last.tries == 0;

@@ -81,11 +81,11 @@ public final class Copy {
         return token;
     }
 
-    CopyProgress progress() {
-        return progress;
-    }
-
     void cancel() {
         progress.cancel();
+    }
+
+    CopyProgress progress() {
+        return progress;
     }
 }

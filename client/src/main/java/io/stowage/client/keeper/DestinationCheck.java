@@ -58,7 +58,9 @@ final class DestinationCheck {
         this.calls = calls;
     }
 
-    CompletableFuture<Long> copy(final Permit permit, final Copy copy, final CopyProgress progress) {
+    /** Starts a copy. {@code onVerifying} runs if its result must wait for a listing. */
+    CompletableFuture<Long> copy(
+            final Permit permit, final Copy copy, final CopyProgress progress, final Runnable onVerifying) {
         final int replaced = copy.extent().segments().get(copy.index()).chunk();
         return after(
                 guardedDisks.copy(permit, copy, progress),
@@ -67,10 +69,12 @@ final class DestinationCheck {
                         copy.extent().id(),
                         copy.extent().kind()),
                 progress,
-                extent -> !TableRules.canSpare(evidence.collect(extent), replaced));
+                extent -> !TableRules.canSpare(evidence.collect(extent), replaced),
+                onVerifying);
     }
 
-    CompletableFuture<Long> convert(final Permit permit, final Conversion conversion, final CopyProgress progress) {
+    CompletableFuture<Long> convert(
+            final Permit permit, final Conversion conversion, final CopyProgress progress, final Runnable onVerifying) {
         return after(
                 guardedDisks.convert(permit, conversion, progress),
                 conversion.isInPlace()
@@ -78,7 +82,8 @@ final class DestinationCheck {
                         : segmentsOn(
                                 conversion.destinations(), conversion.extent().id(), conversion.target()),
                 progress,
-                extent -> !conversion.isInPlace());
+                extent -> !conversion.isInPlace(),
+                onVerifying);
     }
 
     private List<DiskSegment> segmentsOn(final List<Chunk> destinations, final long extent, final ExtentKind kind) {
@@ -96,13 +101,15 @@ final class DestinationCheck {
             final CompletableFuture<Long> written,
             final List<DiskSegment> destinations,
             final CopyProgress progress,
-            final Predicate<Extent> isNeeded) {
+            final Predicate<Extent> isNeeded,
+            final Runnable onVerifying) {
         return written.thenComposeAsync(
                 generation -> {
                     // Unwritten segments need not exist.
                     if (generation == 0 || !mustList(progress, isNeeded)) {
                         return written;
                     }
+                    onVerifying.run();
                     return CompletableFuture.allOf(destinations.stream()
                                     .map(segment -> expect(segment, generation))
                                     .toArray(CompletableFuture<?>[]::new))

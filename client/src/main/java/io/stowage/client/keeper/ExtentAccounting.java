@@ -85,10 +85,6 @@ final class ExtentAccounting {
         undoInsert = extent -> forget(protocol, extent);
     }
 
-    TableAccess table() {
-        return table;
-    }
-
     ExtentIndex index() {
         return extentIndex;
     }

@@ -278,6 +278,19 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
+     * Explains why an extent is waiting: lists its repairs and its conversion, each with its state and the reason for it.
+     * It reads the table, so it is meant for diagnosis and not for the data path.
+     *
+     * @param id the extent id.
+     * @return the repairs, a running one first, and then the conversion; empty if there is nothing to do. Work that has
+     *     no attempt yet is left out while the keeper is starting or the table fails. So is a move for balance, spread
+     *     or locality until its copy starts.
+     */
+    public List<JobStatus> jobs(final long id) {
+        return keeper.jobs(id);
+    }
+
+    /**
      * Looks up a chunk. While the server is unreachable, the last known state is returned.
      *
      * @param id the chunk id.

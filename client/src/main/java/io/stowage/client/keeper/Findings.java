@@ -22,10 +22,19 @@ final class Findings {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int EXAMPLES = 3;
 
-    private final KeeperComponents components;
+    private final ExtentAccounting accounting;
+    private final ChunkMap chunks;
     private final Listings listings;
+    private final SegmentGenerations generations;
+    private final TableDoubts doubts;
+    private final EvidenceCollector evidence;
+    private final OrphanCollector orphans;
+    private final CallDispatcher calls;
+    private final ConversionRetries retries;
+    private final PolicyObstacles obstacles;
+
     private final Repairs repairs;
-    private final Tiering tiering;
+
     private @Nullable Long reportedAtNs;
     private boolean isSuspicionReported;
     private boolean isSpaceReported;
@@ -33,11 +42,30 @@ final class Findings {
     /** The live chunks that were not listed during startup, nor since. */
     private final Set<Integer> late = new TreeSet<>();
 
-    Findings(final KeeperComponents components, final Repairs repairs, final Tiering tiering) {
-        this.components = components;
-        listings = components.listings();
+    Findings(
+            final ExtentAccounting accounting,
+            final ChunkMap chunks,
+            final Listings listings,
+            final SegmentGenerations generations,
+            final TableDoubts doubts,
+            final EvidenceCollector evidence,
+            final OrphanCollector orphans,
+            final CallDispatcher calls,
+            final ConversionRetries retries,
+            final PolicyObstacles obstacles,
+            final Repairs repairs) {
+        this.accounting = accounting;
+        this.chunks = chunks;
+        this.listings = listings;
+        this.generations = generations;
+        this.doubts = doubts;
+        this.evidence = evidence;
+        this.orphans = orphans;
+        this.calls = calls;
+        this.retries = retries;
+        this.obstacles = obstacles;
+
         this.repairs = repairs;
-        this.tiering = tiering;
     }
 
     void onSpaceReported() {
@@ -45,14 +73,12 @@ final class Findings {
     }
 
     void onStarted() {
-        listings.neverListed().stream().filter(components.chunks()::isAlive).forEach(late::add);
+        listings.neverListed().stream().filter(chunks::isAlive).forEach(late::add);
         if (!late.isEmpty()) {
-            components
-                    .calls()
-                    .reportError(
-                            new StowageException("starting without the listings of " + late.size() + " chunks, such as "
-                                    + late.stream().limit(EXAMPLES).toList()
-                                    + "; nothing is copied to them until Disks.list succeeds"));
+            calls.reportError(
+                    new StowageException("starting without the listings of " + late.size() + " chunks, such as "
+                            + late.stream().limit(EXAMPLES).toList()
+                            + "; nothing is copied to them until Disks.list succeeds"));
         }
     }
 
@@ -66,34 +92,29 @@ final class Findings {
 
     private void reportListings(final KeeperChannel channel) {
 
-        if (components.doubts().isSuspect() && !isSuspicionReported) {
+        if (doubts.isSuspect() && !isSuspicionReported) {
             isSuspicionReported = true;
-            components
-                    .calls()
-                    .reportError(new StowageException("the disks contradict the table for extent "
-                            + components.doubts().contradicted().iterator().next()
-                            + ", so no leftover is deleted or overwritten; restart on the newest table"));
+            calls.reportError(new StowageException("the disks contradict the table for extent "
+                    + doubts.contradicted().iterator().next()
+                    + ", so no leftover is deleted or overwritten; restart on the newest table"));
         }
         late.retainAll(listings.neverListed());
-        final List<Integer> silent =
-                late.stream().filter(components.chunks()::isAlive).toList();
+        final List<Integer> silent = late.stream().filter(chunks::isAlive).toList();
         final NavigableMap<Integer, Long> unexplained = listings.unexplainedByChunk();
         listings.neverListed().forEach(chunk -> unexplained.putIfAbsent(chunk, 0L));
         if (!isSpaceReported) {
             // The server may still have another table's totals, by which any chunk can look empty.
-            components.chunks().all().forEach(chunk -> unexplained.putIfAbsent(chunk.id(), 0L));
+            chunks.all().forEach(chunk -> unexplained.putIfAbsent(chunk.id(), 0L));
         }
         channel.report(
                 unexplained,
                 List.of(
-                        examples(TroubleKind.SEGMENTS_STALE, 0, components.accounting().staleExtents().stream()),
+                        examples(TroubleKind.SEGMENTS_STALE, 0, accounting.staleExtents().stream()),
                         examples(TroubleKind.SEGMENTS_GONE, 0, listings.missingExtents()),
                         examples(TroubleKind.SEGMENTS_UNKNOWN, 0, listings.unexplainedExtents()),
-                        counted(
-                                TroubleKind.SHARDS_DIFFER,
-                                components.generations().conflicts()),
+                        counted(TroubleKind.SHARDS_DIFFER, generations.conflicts()),
                         counted(TroubleKind.REFRESH_UNPROTECTED, repairs.unprotected()),
-                        counted(TroubleKind.TABLE_SUSPECT, components.doubts().contradicted()),
+                        counted(TroubleKind.TABLE_SUSPECT, doubts.contradicted()),
                         new Finding(
                                 TroubleKind.DISKS_UNLISTED,
                                 silent.size(),
@@ -110,10 +131,7 @@ final class Findings {
     }
 
     List<Long> lostExtents() {
-        return Stream.of(
-                        listings.missingExtents(),
-                        repairs.extents().stream(),
-                        components.generations().conflicts().stream())
+        return Stream.of(listings.missingExtents(), repairs.extents().stream(), generations.conflicts().stream())
                 .flatMap(ids -> ids)
                 .distinct()
                 .filter(this::isLost)
@@ -123,8 +141,8 @@ final class Findings {
 
     private boolean isLost(final long id) {
         try {
-            final Extent extent = components.accounting().extent(id);
-            return extent != null && components.evidence().collect(extent).isLost();
+            final Extent extent = accounting.extent(id);
+            return extent != null && evidence.collect(extent).isLost();
         } catch (final TableUnavailableException ignored) {
             return false;
         }
@@ -132,21 +150,21 @@ final class Findings {
 
     private void report(final ExtentProtocol protocol) {
         final Map<Integer, Long> failing = new HashMap<>(repairs.failing());
-        tiering.failing().forEach((chunk, count) -> failing.merge(chunk, count, Long::sum));
+        retries.failing().forEach((chunk, count) -> failing.merge(chunk, count, Long::sum));
         protocol.diskFindings(
-                finding(components.accounting().stale()),
+                finding(accounting.stale()),
                 finding(listings.missingByChunk()),
                 finding(listings.unexplainedByChunk()),
                 finding(failing));
-        final CallFailures.Call call = components.calls().failures().worst(each -> isCovered(each, !failing.isEmpty()));
+        final CallFailures.Call call = calls.failures().worst(each -> isCovered(each, !failing.isEmpty()));
         protocol.failingCall(call.kind(), call.subject());
-        tiering.obstacles().report(protocol);
+        obstacles.report(protocol);
     }
 
     private boolean isCovered(final CallFailures.Call call, final boolean areCopiesFailing) {
         return switch (call.kind()) {
-            case LIST, DELETE -> !components.chunks().isAlive((int) call.subject());
-            case COPY -> areCopiesFailing || !components.chunks().isAlive((int) call.subject());
+            case LIST, DELETE -> !chunks.isAlive((int) call.subject());
+            case COPY -> areCopiesFailing || !chunks.isAlive((int) call.subject());
             case CONVERT -> areCopiesFailing;
             default -> false;
         };
@@ -155,8 +173,8 @@ final class Findings {
     KeeperStatus status() {
         return new KeeperStatus(
                 repairs.extents().size(),
-                sum(components.accounting().stale()),
-                components.orphans().count(),
+                sum(accounting.stale()),
+                orphans.count(),
                 sum(listings.missingByChunk()),
                 sum(listings.unexplainedByChunk()));
     }

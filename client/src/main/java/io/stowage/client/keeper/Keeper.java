@@ -20,9 +20,11 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -34,24 +36,44 @@ import org.jspecify.annotations.Nullable;
 public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     private static final int CHUNKS_PER_POLL = 16;
 
-    private final KeeperComponents components;
-    private final ExtentAccounting accounting;
-    private final ChunkMap chunks;
+    private final KeeperSettings settings;
     private final CallDispatcher calls;
+    private final ChunkMap chunks;
+    private final Lease lease;
+    private final ReportRequests reports;
+    private final KeeperCounters counters;
+    private final ExtentAccounting accounting;
+    private final TableAccess table;
+    private final Policies policies;
+    private final DiskAccess disks;
+    private final Listings listings;
+    private final TableProof proof;
+    private final TableDoubts doubts;
+    private final Fencing fencing;
+    private final WriteGate writes;
+    private final GuardedTable guardedTable;
+    private final OrphanCollector orphans;
+    private final DestinationCheck destinations;
+    private final HungDisks hung;
     private final Prefetcher prefetcher;
     private final Allocations allocations;
-    private final OrphanCollector orphans;
-    private final DiskComparisons comparisons;
+    private final RepairJobs repairJobs;
     private final Repairs repairs;
-    private final Tiering tiering;
-    private final Conversions conversions;
-    private final Attachments attachments;
-    private final PolicyScan policies;
-    private final LeaseOwners leaseOwners;
+    private final OptionalMoves optionalMoves;
     private final RepairScan repairScan;
-    private final Findings findings;
+    private final DiskComparisons comparisons;
     private final SiblingCheck siblings;
     private final Salvage salvage;
+    private final PoolModes modes;
+    private final ConversionSpread spread;
+    private final PolicyObstacles obstacles;
+    private final ConversionReservations reservations;
+    private final Conversions conversions;
+    private final Tiering tiering;
+    private final Attachments attachments;
+    private final PolicyScan policyScan;
+    private final LeaseOwners leaseOwners;
+    private final Findings findings;
     private @Nullable KeeperChannel channel;
 
     /**
@@ -62,67 +84,184 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     private long polledAtNs;
 
+    /** Creates the components in the order of their packages, and gives each exactly what it uses. */
     public Keeper(
-            final ExtentTable table, final Disks disks, final KeeperSettings settings, final ErrorHandler errors) {
-        components = KeeperComponents.of(table, disks, settings, errors);
-        accounting = components.accounting();
-        chunks = components.chunks();
-        calls = components.calls();
+            final ExtentTable extentTable,
+            final Disks daemons,
+            final KeeperSettings settings,
+            final ErrorHandler errors) {
+        this.settings = settings;
+        calls = new CallDispatcher(errors);
+        chunks = new ChunkMap();
+        lease = new Lease(settings);
+        reports = new ReportRequests();
+        counters = new KeeperCounters();
+        leaseOwners = new LeaseOwners(chunks, calls, settings.leaseHintListener);
 
-        orphans = components.orphans();
-        prefetcher = new Prefetcher(components);
-        allocations = new Allocations(components, prefetcher);
-        repairs = new Repairs(components, this::onSuspect);
-        repairScan = new RepairScan(accounting, repairs);
-        final SegmentReview review = new SegmentReview(
-                accounting.table(),
-                components.guardedTable(),
-                components.evidence(),
-                components.listings(),
-                components.generations(),
-                components.doubts(),
-                components.lease(),
-                components.writes(),
+        // The table, what the disks hold, and how far the two can be trusted
+        table = new TableAccess(extentTable, calls);
+        final Collection<Extent> extents = extentTable.extents();
+        accounting = new ExtentAccounting(extents, table);
+        policies = new Policies(table, chunks);
+        disks = GuardedDisks.readOnly(daemons);
+        listings = new Listings(chunks, disks);
+        final SegmentGenerations generations = new SegmentGenerations(listings, lease);
+        final DiskSurvey survey = new DiskSurvey(chunks, disks, table, settings.surveyTimeoutNs);
+        proof = new TableProof(table, extentTable.loadTableIdentity(), extents, survey, settings.random);
+        doubts = new TableDoubts(proof, listings);
+        fencing = new Fencing(disks.usesFencing(), proof, lease);
+        writes = new WriteGate(table, lease, fencing, generations);
+
+        // Safety, deletions and copies
+        final EvidenceCollector evidence =
+                new EvidenceCollector(table, chunks, disks, listings, generations, proof, doubts, lease, writes);
+        final Permits permits = new Permits(evidence, listings, table);
+        final GuardedDisks guardedDisks = new GuardedDisks(daemons, permits, fencing);
+        guardedTable = new GuardedTable(accounting, evidence, permits);
+        orphans = new OrphanCollector(permits, guardedDisks, table, proof, listings, chunks, disks, calls);
+        destinations = new DestinationCheck(guardedDisks, evidence, table, chunks, listings, disks, calls);
+        hung = new HungDisks();
+        final ChunkChoice choice = new ChunkChoice(evidence, listings, orphans, hung);
+
+        // Allocation
+        prefetcher = new Prefetcher(accounting, chunks, counters, reports, settings);
+        allocations = new Allocations(
+                prefetcher, new UsedIds(listings, doubts, lease), accounting, table, chunks, counters, reports);
+
+        // Repair
+        repairJobs = new RepairJobs(listings);
+        final RunningCopies running = new RunningCopies();
+        final RepairPlanner repairPlanner = new RepairPlanner(repairJobs, chunks, choice, policies, writes, settings);
+        final RepairOutcomes outcomes = new RepairOutcomes(
+                repairJobs, running, listings, disks, orphans, writes, counters, settings, this::onSuspect);
+        final RepairCopier repairCopier = new RepairCopier(
+                repairJobs,
+                repairPlanner,
+                running,
+                outcomes,
+                accounting,
+                chunks,
+                choice,
+                disks,
+                permits,
+                evidence,
+                destinations,
                 orphans,
-                repairs);
+                writes,
+                fencing,
+                calls);
+        repairs = new Repairs(
+                repairJobs,
+                repairPlanner,
+                repairCopier,
+                outcomes,
+                running,
+                table,
+                chunks,
+                choice,
+                policies,
+                listings,
+                writes,
+                settings);
+        optionalMoves = new OptionalMoves(accounting, repairJobs, repairPlanner, choice, policies, writes);
+        repairScan = new RepairScan(accounting, repairs);
+
+        // Reconciliation of the disks with the table
+        final SegmentReview review = new SegmentReview(
+                table, guardedTable, evidence, listings, generations, doubts, lease, writes, orphans, repairs);
         comparisons = new DiskComparisons(
                 chunks,
-                components.listings(),
-                components.lease(),
+                listings,
+                lease,
                 settings.compareIntervalNs,
-                chunk -> new DiskComparison(
-                        chunk,
-                        accounting,
-                        components.disks(),
-                        components.fencing(),
-                        components.listings(),
-                        review,
-                        calls));
-        siblings = new SiblingCheck(
-                accounting.table(),
-                components.guardedTable(),
-                components.evidence(),
-                components.generations(),
-                components.doubts(),
-                components.writes(),
+                chunk -> new DiskComparison(chunk, accounting, disks, fencing, listings, review, calls));
+        siblings = new SiblingCheck(table, guardedTable, evidence, generations, doubts, writes, repairs, calls);
+        salvage = new Salvage(guardedTable, evidence, listings, generations, repairs);
+
+        // Tiering
+        modes = new PoolModes();
+        spread = new ConversionSpread(chunks);
+        final SinkCandidates candidates = new SinkCandidates(settings);
+        final AccessHistory history = new AccessHistory(settings.elevationWindowNs);
+        final ConversionRetries retries = new ConversionRetries();
+        final ConversionSlots slots = new ConversionSlots(chunks::mayOwnLeases);
+        final ConversionPlanner planner =
+                new ConversionPlanner(modes, candidates, history, repairs, chunks, policies, disks, settings);
+        final ConversionJobs jobs = new ConversionJobs(
+                planner, retries, slots, repairs, table, chunks, policies, disks, orphans, writes, counters);
+        reservations = new ConversionReservations(
+                jobs, planner, retries, spread, candidates, chunks, choice, policies, reports, calls);
+        final ConversionCopier copier = new ConversionCopier(
+                jobs,
+                retries,
+                accounting,
+                table,
+                chunks,
+                choice,
+                disks,
+                permits,
+                destinations,
+                orphans,
+                writes,
+                fencing,
+                repairs,
+                reports,
+                calls,
+                this::onSuspect);
+        final ReplicaCounts replicaCounts = new ReplicaCounts(
+                jobs,
+                spread,
+                accounting,
+                guardedTable,
+                permits,
+                chunks,
+                policies,
+                disks,
+                writes,
+                orphans,
                 repairs,
                 calls);
-        salvage = new Salvage(
-                components.guardedTable(),
-                components.evidence(),
-                components.listings(),
-                components.generations(),
+        conversions = new Conversions(
+                jobs,
+                planner,
+                retries,
+                slots,
+                reservations,
+                copier,
+                replicaCounts,
+                repairs,
+                chunks,
+                listings,
+                settings);
+        obstacles = new PolicyObstacles(disks, settings, calls, retries);
+        tiering =
+                new Tiering(conversions, planner, retries, obstacles, modes, candidates, history, table, chunks, disks);
+        attachments = new Attachments(accounting, chunks, reports, settings);
+        policyScan = new PolicyScan(accounting, table, chunks, settings, obstacles, tiering, attachments);
+
+        findings = new Findings(
+                accounting,
+                chunks,
+                listings,
+                generations,
+                doubts,
+                evidence,
+                orphans,
+                calls,
+                retries,
+                obstacles,
                 repairs);
-        tiering = new Tiering(components, repairs);
-        conversions = tiering.conversions();
-        attachments = new Attachments(components);
-        policies = new PolicyScan(components, tiering, attachments);
-        leaseOwners = new LeaseOwners(chunks, calls, settings.leaseHintListener);
-        findings = new Findings(components, repairs, tiering);
-        accounting.setChangeListener(policies::review);
-        accounting.table().setResolvedListener(this::onResolved);
-        repairs.setBlockedListener(policies::review);
+
+        // A component reaches a later one only through these listeners.
+        accounting.setLayoutListeners(this::onInserted, (before, after) -> {
+            proof.onChanged(before.id());
+            listings.onChanged(before, after, chunk -> generations.generation(before, chunk));
+        });
+        accounting.setChangeListener(policyScan::review);
+        table.setResolvedListener(this::onResolved);
         orphans.setSuspectListener(this::onSuspect);
+        repairs.setBlockedListener(policyScan::review);
+        jobs.setListener(tiering);
     }
 
     public ExtentLedger ledger() {
@@ -132,16 +271,17 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     /** Binds this keeper to its protocol. Must be called before the first poll. */
     public void attach(final ExtentProtocol protocol) {
         accounting.attach(protocol);
-        tiering.attach(protocol);
-        protocol.reportSpread(accounting.index(), components.listings()::isVerified);
-        repairs.pickMoves(protocol);
-        protocol.takeMoves(components.settings().balances);
-        protocol.repositions().maxRunning(components.settings().maxCopies);
+        protocol.chunkListing().subscribe(spread);
+        obstacles.attach(protocol);
+        protocol.reportSpread(accounting.index(), listings::isVerified);
+        repairJobs.setPicker(protocol.balance(optionalMoves));
+        protocol.takeMoves(settings.balances);
+        protocol.repositions().maxRunning(settings.maxCopies);
     }
 
     public int poll(final ExtentProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
-        components.lease().onPoll(nowNs);
+        lease.onPoll(nowNs);
         final int work = pollComponents(protocol, nowNs);
         calls.reportErrors();
         return work;
@@ -149,30 +289,28 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     private int pollComponents(final ExtentProtocol protocol, final long nowNs) {
         allocations.saveGranted();
-        components.destinations().poll(nowNs);
-        int work = components.writes().poll(nowNs)
+        destinations.poll(nowNs);
+        int work = writes.poll(nowNs)
                 + calls.poll(nowNs)
-                + accounting.table().poll(nowNs)
+                + table.poll(nowNs)
                 + prefetcher.poll(protocol, nowNs)
                 + allocations.poll(protocol, nowNs)
                 + leaseOwners.poll(nowNs);
-        components.reports().poll(protocol, nowNs);
-        work += components.proof().poll(channel(), nowNs);
-        if (!chunks.isLoaded()
-                || !components.proof().isAccepted()
-                || accounting.table().isReadOnly()) {
+        reports.poll(protocol, nowNs);
+        work += proof.poll(channel(), nowNs);
+        if (!chunks.isLoaded() || !proof.isAccepted() || table.isReadOnly()) {
             return work;
         }
-        components.fencing().poll();
+        fencing.poll();
         work += processChunkChanges(nowNs) + comparisons.poll(nowNs);
-        if (!components.lease().isStarted()) {
+        if (!lease.isStarted()) {
             work += pollStartup(protocol, nowNs);
         }
-        if (components.lease().isStarted()) {
-            components.hung().poll(components.writes().copies(), nowNs);
+        if (lease.isStarted()) {
+            hung.poll(writes.copies(), nowNs);
             work += repairScan.poll(nowNs)
                     + repairs.poll(protocol, nowNs)
-                    + policies.poll(nowNs)
+                    + policyScan.poll(nowNs)
                     + tiering.poll(protocol, nowNs)
                     + judgeListings(protocol, nowNs);
             findings.poll(protocol, channel(), nowNs);
@@ -184,10 +322,10 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     private int pollStartup(final ExtentProtocol protocol, final long nowNs) {
         final boolean isListed = comparisons.hasTriedAll();
         final int work = isListed ? judgeListings(protocol, nowNs) : 0;
-        if ((isListed && work == 0 && components.proof().isStartRecorded())
-                || nowNs - Objects.requireNonNull(firstListingAtNs) >= components.settings().startupWaitNs) {
-            components.lease().onStarted();
-            components.doubts().onStarted();
+        if ((isListed && work == 0 && proof.isStartRecorded())
+                || nowNs - Objects.requireNonNull(firstListingAtNs) >= settings.startupWaitNs) {
+            lease.onStarted();
+            doubts.onStarted();
             findings.onStarted();
         }
         return work;
@@ -211,16 +349,18 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
             }
             final Chunk chunk = chunks.get(id);
             if (chunk != null) {
-                calls.deliver(
-                        ApplicationCall.CHUNK_LISTENER,
-                        id,
-                        () -> components.settings().chunkListener.accept(chunk));
+                calls.deliver(ApplicationCall.CHUNK_LISTENER, id, () -> settings.chunkListener.accept(chunk));
             }
         }
         if (firstListingAtNs == null) {
             firstListingAtNs = nowNs;
         }
         return work;
+    }
+
+    private void onInserted(final Extent extent) {
+        proof.onInserted();
+        doubts.onAllocated(extent);
     }
 
     /**
@@ -255,13 +395,13 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     public void touch(final long id, final long nowNs) {
-        if (policies.hasPolicies() && tiering.touch(id, nowNs)) {
-            policies.review(id);
+        if (policyScan.hasPolicies() && tiering.touch(id, nowNs)) {
+            policyScan.review(id);
         }
     }
 
     public void policyChanged(final long id) {
-        policies.review(id);
+        policyScan.review(id);
     }
 
     public CompletableFuture<List<Chunk>> leaseOwners(final ExtentProtocol protocol, final long id, final long nowNs) {
@@ -270,7 +410,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
             return extent == null
                     ? CompletableFuture.completedFuture(List.of())
                     : leaseOwners.find(
-                            protocol, extent, components.policyOrNone(extent).attachedNode(), nowNs);
+                            protocol, extent, policies.policyOrNone(extent).attachedNode(), nowNs);
         } catch (final TableUnavailableException unavailable) {
             return CompletableFuture.failedFuture(Objects.requireNonNull(unavailable.getCause()));
         }
@@ -278,27 +418,25 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     public void delete(final ExtentProtocol protocol, final long id, final long nowNs) throws IOException {
         allocations.cancel(id);
-        final Extent extent = accounting.table().extentToChange(id);
+        final Extent extent = table.extentToChange(id);
         if (extent != null) {
             accounting.remove(protocol, extent, () -> {
                 repairs.review(id, nowNs);
                 extent.segments()
-                        .forEach(each ->
-                                orphans.add(components.disks().segment(id, extent.kind(), each.chunk(), 0), nowNs));
+                        .forEach(each -> orphans.add(disks.segment(id, extent.kind(), each.chunk(), 0), nowNs));
             });
         }
     }
 
     public boolean markStale(final long id, final int chunk, final long nowNs) throws IOException {
-        final Extent extent = accounting.table().extentToChange(id);
+        final Extent extent = table.extentToChange(id);
         if (extent == null || !extent.isCurrentOn(chunk)) {
             return true;
         }
         comparisons.onSuspect(chunk, nowNs);
-        final Action.StaleMark.Cause cause = components.writes().isWriting(id)
-                ? Action.StaleMark.Cause.MISSED_WRITE
-                : Action.StaleMark.Cause.UNREADABLE;
-        if (!components.guardedTable().markStale(extent, chunk, cause)) {
+        final Action.StaleMark.Cause cause =
+                writes.isWriting(id) ? Action.StaleMark.Cause.MISSED_WRITE : Action.StaleMark.Cause.UNREADABLE;
+        if (!guardedTable.markStale(extent, chunk, cause)) {
             return false;
         }
         repairs.review(id, nowNs);
@@ -306,28 +444,43 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     public boolean salvage(final long id, final long nowNs) throws IOException {
-        final Extent extent = accounting.table().extentToChange(id);
+        final Extent extent = table.extentToChange(id);
         return extent != null && isReady() && salvage.salvage(extent, nowNs);
     }
 
     public @Nullable ExtentWrite tryWrite(final long id, final long offset, final long length) {
-        return components.writes().tryWrite(id, offset, length);
+        return writes.tryWrite(id, offset, length);
     }
 
     public FencingToken fencingToken() {
-        return components.fencing().next();
+        return fencing.next();
     }
 
     public boolean isCopying(final long id) {
-        return repairs.isCopying(id);
+        return writes.isCopying(id);
+    }
+
+    public List<JobStatus> jobs(final long id) {
+        try {
+            return jobs(id, isReady() ? accounting.extent(id) : null);
+        } catch (final TableUnavailableException ignored) {
+            return jobs(id, null);
+        }
+    }
+
+    private List<JobStatus> jobs(final long id, final @Nullable Extent extent) {
+        return Stream.concat(
+                        repairs.status(id, extent).stream(),
+                        Stream.ofNullable(conversions.status(id, extent, polledAtNs)))
+                .toList();
     }
 
     public boolean knowsChunks() {
-        return chunks.isLoaded() && components.proof().isAccepted();
+        return chunks.isLoaded() && proof.isAccepted();
     }
 
     public boolean isReady() {
-        return knowsChunks() && components.lease().isStarted();
+        return knowsChunks() && lease.isStarted();
     }
 
     public @Nullable Chunk chunk(final int id) {
@@ -343,7 +496,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     public KeeperCounters counters() {
-        return components.counters();
+        return counters;
     }
 
     public KeeperStatus status() {
@@ -359,12 +512,12 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     public List<Long> unknownExtents() {
-        return components.listings().unexplainedExtents().sorted().toList();
+        return listings.unexplainedExtents().sorted().toList();
     }
 
     /** Records the table's last changes with the server, before closing. Returns true while it waits for a reply. */
     public boolean recordTable() {
-        return components.proof().flush(channel());
+        return proof.flush(channel());
     }
 
     /**
@@ -384,7 +537,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     public void close() {
         stopAllocating();
-        components.writes().stop(new StowageException("the keeper is closed"));
+        writes.stop(new StowageException("the keeper is closed"));
         allocations.runCompletions();
         leaseOwners.close();
     }
@@ -399,17 +552,17 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     public void bind(final KeeperChannel newChannel) {
         channel = newChannel;
         chunks.subscribeTo(newChannel.chunkListing());
-        components.lease().bind(newChannel);
+        lease.bind(newChannel);
     }
 
     @Override
     public @Nullable Claim claim(final long nowNs) {
-        return components.proof().claim(nowNs);
+        return proof.claim(nowNs);
     }
 
     @Override
     public void onTableAccepted(final long recordedId, final long recordedVersion) {
-        components.proof().onAccepted(channel().sender(), recordedId, recordedVersion);
+        proof.onAccepted(channel().sender(), recordedId, recordedVersion);
     }
 
     @Override
@@ -446,8 +599,8 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         if (prefetcher.awaits(correlationId)) {
             return prefetcher.onReserved(correlationId, reply);
         }
-        return conversions.awaits(correlationId)
-                ? conversions.onReserved(correlationId, version, reply)
+        return reservations.awaits(correlationId)
+                ? reservations.onReserved(correlationId, version, reply)
                 : allocations.onReserved(correlationId, version, reply);
     }
 
@@ -460,8 +613,8 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
             final long found) {
         if (prefetcher.awaits(correlationId)) {
             prefetcher.onFailed(correlationId);
-        } else if (conversions.awaits(correlationId)) {
-            conversions.onRefused(correlationId, result, reason);
+        } else if (reservations.awaits(correlationId)) {
+            reservations.onRefused(correlationId, result, reason);
         } else {
             allocations.onRefused(correlationId, result, reason, expected, found);
         }
@@ -471,8 +624,8 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     public void onUnknown(final long correlationId) {
         if (prefetcher.awaits(correlationId)) {
             prefetcher.onFailed(correlationId);
-        } else if (conversions.awaits(correlationId)) {
-            conversions.onUnknown(correlationId);
+        } else if (reservations.awaits(correlationId)) {
+            reservations.onUnknown(correlationId);
         } else {
             allocations.onUnknown(correlationId);
         }
@@ -505,7 +658,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     @Override
     public void onModes(final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
-        tiering.modes().onClusterModes(new PoolModes.Modes(drain, elevate));
+        modes.onClusterModes(new PoolModes.Modes(drain, elevate));
     }
 
     @Override
@@ -516,7 +669,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     @Override
     public void onPoolModes(
             final int pool, final MigrateStrategy migrate, final DrainMode drain, final boolean elevate) {
-        tiering.modes().onPoolModes(pool, new PoolModes.Modes(drain, elevate));
+        modes.onPoolModes(pool, new PoolModes.Modes(drain, elevate));
     }
 
     @Override
@@ -527,9 +680,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     @Override
     public void onChunkCapabilities(final long enabled) {
         calls.defer(() -> calls.deliver(
-                ApplicationCall.CAPABILITY_LISTENER,
-                0,
-                () -> components.settings().chunkCapabilityListener.accept(enabled)));
+                ApplicationCall.CAPABILITY_LISTENER, 0, () -> settings.chunkCapabilityListener.accept(enabled)));
     }
 
     @Override
@@ -559,8 +710,8 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
                 result,
                 reason);
         allocations.stop(cause);
-        components.writes().stop(cause);
-        accounting.table().makeReadOnly(cause);
+        writes.stop(cause);
+        table.makeReadOnly(cause);
         prefetcher.dropAll();
         orphans.setReported(false);
         calls.reportError(cause);

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * lack of {@link TieredDisks} also go to the error handler, once each, because an older server shows no finding.
  */
 final class PolicyObstacles {
-    private final KeeperComponents components;
+    private final DiskAccess disks;
+    private final KeeperSettings settings;
+    private final CallDispatcher calls;
     private final ConversionRetries retries;
     private final LongHashSet needFeatureLevel = new LongHashSet();
     private final LongHashSet needConversions = new LongHashSet();
@@ -22,8 +24,14 @@ final class PolicyObstacles {
     private final Set<PolicyObstacle> warned = EnumSet.noneOf(PolicyObstacle.class);
     private @Nullable ExtentProtocol session;
 
-    PolicyObstacles(final KeeperComponents components, final ConversionRetries retries) {
-        this.components = components;
+    PolicyObstacles(
+            final DiskAccess disks,
+            final KeeperSettings settings,
+            final CallDispatcher calls,
+            final ConversionRetries retries) {
+        this.disks = disks;
+        this.settings = settings;
+        this.calls = calls;
         this.retries = retries;
     }
 
@@ -53,7 +61,7 @@ final class PolicyObstacles {
                     id,
                     "requires feature level 4; upgrade the servers, and check upgrade.level");
         }
-        if (update(needConversions, id, converts && !components.disks().isTiered())) {
+        if (update(needConversions, id, converts && !disks.isTiered())) {
             warn(
                     PolicyObstacle.NO_CONVERSIONS,
                     id,
@@ -86,7 +94,7 @@ final class PolicyObstacles {
                 && wanted != null
                 && (wanted.dataShards() != extent.kind().dataShards()
                         || (wanted.segments() != extent.kind().segments()
-                                && (wanted.dataShards() > 0 || !components.settings().appliesReplicaCounts)));
+                                && (wanted.dataShards() > 0 || !settings.appliesReplicaCounts)));
         if (update(needRedundancy, id, isIgnored)) {
             warn(
                     PolicyObstacle.REDUNDANCY,
@@ -113,7 +121,7 @@ final class PolicyObstacles {
     }
 
     private void reportError(final long id, final String text) {
-        components.calls().reportError(new StowageException("the policy of extent " + id + ' ' + text));
+        calls.reportError(new StowageException("the policy of extent " + id + ' ' + text));
     }
 
     /**

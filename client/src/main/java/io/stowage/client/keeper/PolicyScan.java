@@ -11,7 +11,11 @@ import org.agrona.collections.LongArrayList;
 final class PolicyScan {
     private static final int REVIEWS_PER_POLL = 256;
 
-    private final KeeperComponents components;
+    private final ExtentAccounting accounting;
+    private final TableAccess table;
+    private final ChunkMap chunks;
+    private final KeeperSettings settings;
+    private final PolicyObstacles obstacles;
     private final Tiering tiering;
     private final Attachments attachments;
 
@@ -28,11 +32,22 @@ final class PolicyScan {
     private boolean isFirst = true;
     private long begunAtNs;
 
-    PolicyScan(final KeeperComponents components, final Tiering tiering, final Attachments attachments) {
-        this.components = components;
+    PolicyScan(
+            final ExtentAccounting accounting,
+            final TableAccess table,
+            final ChunkMap chunks,
+            final KeeperSettings settings,
+            final PolicyObstacles obstacles,
+            final Tiering tiering,
+            final Attachments attachments) {
+        this.accounting = accounting;
+        this.table = table;
+        this.chunks = chunks;
+        this.settings = settings;
+        this.obstacles = obstacles;
         this.tiering = tiering;
         this.attachments = attachments;
-        hasPolicies = components.accounting().table().overridesPolicy();
+        hasPolicies = table.overridesPolicy();
     }
 
     boolean hasPolicies() {
@@ -54,7 +69,7 @@ final class PolicyScan {
             read(id, nowNs);
         }
         if (slice.isEmpty() && hasPolicies && (cursor != 0 || begin(nowNs))) {
-            cursor = components.accounting().index().slice(cursor, REVIEWS_PER_POLL, slice);
+            cursor = accounting.index().slice(cursor, REVIEWS_PER_POLL, slice);
         }
         for (int i = 0; i < REVIEWS_PER_POLL && !slice.isEmpty(); i++, work++) {
             read(slice.removeAt(slice.size() - 1), nowNs);
@@ -63,7 +78,7 @@ final class PolicyScan {
     }
 
     private boolean begin(final long nowNs) {
-        if (!isFirst && nowNs - begunAtNs < components.settings().policyScanIntervalNs) {
+        if (!isFirst && nowNs - begunAtNs < settings.policyScanIntervalNs) {
             return false;
         }
         isFirst = false;
@@ -73,12 +88,10 @@ final class PolicyScan {
 
     private void read(final long id, final long nowNs) {
         try {
-            final Extent extent = components.accounting().extent(id);
-            final ExtentPolicy requested = extent == null
-                    ? ExtentPolicy.NONE
-                    : components.accounting().table().policy(extent);
-            final ExtentPolicy policy = components.chunks().withKnownLocations(requested);
-            tiering.obstacles().reviewLocation(id, requested, policy);
+            final Extent extent = accounting.extent(id);
+            final ExtentPolicy requested = extent == null ? ExtentPolicy.NONE : table.policy(extent);
+            final ExtentPolicy policy = chunks.withKnownLocations(requested);
+            obstacles.reviewLocation(id, requested, policy);
             attachments.review(id, extent, policy, nowNs);
             tiering.review(id, extent, policy, nowNs);
         } catch (final TableUnavailableException ignored) {

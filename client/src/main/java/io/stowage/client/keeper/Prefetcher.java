@@ -110,12 +110,17 @@ final class Prefetcher {
 
     private long dropped;
 
-    Prefetcher(final KeeperComponents components) {
-        settings = components.settings();
-        accounting = components.accounting();
-        chunks = components.chunks();
-        counters = components.counters();
-        reports = components.reports();
+    Prefetcher(
+            final ExtentAccounting accounting,
+            final ChunkMap chunks,
+            final KeeperCounters counters,
+            final ReportRequests reports,
+            final KeeperSettings settings) {
+        this.accounting = accounting;
+        this.chunks = chunks;
+        this.counters = counters;
+        this.reports = reports;
+        this.settings = settings;
         targets = new StockTargets(settings);
         chunks.setCloseListener(this::dropUnusable);
     }

@@ -1,177 +1,265 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
 import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The plan, progress and retry state of one extent's repair or move; see {@link Repairs}. */
+/**
+ * The state machine of one repair or move. Each method whose name begins with {@code on} is one transition.
+ *
+ * <pre>
+ *  state        holds                            is left by
+ *  WAITING      nothing                          Repairs, which plans it
+ *  BACKING_OFF  a postponed request              Repairs, when the delay ends or the plan changes
+ *  REQUESTED    a queued request                 the server's grant; Repairs, if the plan changes
+ *  RESERVED     space and slots                  RepairCopier, on the guard's verdict
+ *  COPYING      these, and the extent's copy     the application's result
+ *  VERIFYING    the same                         the destination's listing
+ *  SAVING       the same                         the table's outcome
+ *  ABANDONED    only the extent's copy           the application's result
+ * </pre>
+ *
+ * After an attempt, the extent's own job is WAITING again, and ends when its plan finds nothing to do. Any other job
+ * makes one attempt.
+ */
 final class RepairJob {
-    private static final long MIN_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long MAX_BACKOFF_NS = TimeUnit.SECONDS.toNanos(8);
-
-    /**
-     * After this many failures a stale segment is rebuilt on another chunk. Their backoffs together outlast a daemon's
-     * restart and the session timeout of a dead one.
-     */
-    private static final int MAX_IN_PLACE_FAILURES = 8;
-
-    private static final int FAILURES_TO_REPORT = 5;
-
     /** After this many failures, which include one with another destination, a move also tries the segment's siblings. */
     private static final int MAX_ORIGINAL_FAILURES = 3;
 
-    /**
-     * How long a repair must lack a destination before it may change tier. A space report or the release of prefetched
-     * placements may still free space in its own tier.
-     */
-    static final long BLOCKED_AFTER_NS = TimeUnit.SECONDS.toNanos(3);
+    /** One request for a destination, with the plan and policy that it was made for. */
+    private record Request(RepairPlan plan, ExtentPolicy policy, Reposition reposition) {}
 
-    final long extent;
+    /** A call to the application, and the incarnation that the destination's daemon had when it began. */
+    record Attempt(Copy copy, CopyProgress progress, long destinationIncarnation) {}
 
-    @Nullable
-    RepairPlan plan;
+    private final long extent;
+    private final RepairHistory history;
+    private final JobLifecycle lifecycle = new JobLifecycle(JobStatus.Type.REPAIR);
 
-    @Nullable
-    Reposition reposition;
-
-    @Nullable
-    Copy copy;
-
-    /** For a balance, spread or locality move, the extent's policy when the move was requested. */
-    ExtentPolicy policy = ExtentPolicy.NONE;
-
-    long destinationIncarnation;
-    boolean isBackingOff;
-    int failures;
-    long failedAtNs;
-    int avoidedChunk;
+    /** If this job copies a segment while the extent's own job has no destination, that job; otherwise null. */
+    private final @Nullable RepairJob overtaken;
 
     /** Refreshes and drain moves of the extent's other segments, queued because this job has no destination. */
-    final List<Reposition> siblingCopies = new ArrayList<>();
+    private final List<RepairJob> siblings = new ArrayList<>();
 
-    /**
-     * If this job copies a segment while the repair of another segment of the extent has no destination, that waiting
-     * job; otherwise null.
-     */
-    @Nullable
-    RepairJob overtaken;
+    /** The latest request; null before the first. */
+    private @Nullable Request request;
 
-    /**
-     * Whether a copy of another segment of the extent began while this job was waiting, so that balancing need not wait
-     * for it.
-     */
-    boolean isOvertaken;
-
-    int siblingFailures;
-
-    /** When the server first had no destination for this job; reset to null when a copy starts. */
-    @Nullable
-    Long refusedSinceNs;
-
-    /** Whether the server keeps choosing the chunk to which copies fail, which implies that it has no other. */
-    boolean hasOnlyFailingDestination;
-
-    /** Whether the server has found no destination that leaves the extent's stale and leftover segments intact. */
-    boolean isLastResort;
+    /** The latest attempt; null before the first. */
+    private @Nullable Attempt attempt;
 
     /** The {@link Listings#sequence} at which this job was created, its sources changed, or its last copy ended. */
-    long since;
+    private long plannedAt;
 
-    long grantedAtNs;
-    boolean isAwaitingCall;
+    private long reservedAtNs;
 
-    /** Whether the space and slots of the current attempt were released. The result of its copy is then discarded. */
-    boolean isReleased;
-
-    RepairJob(final long extent, final long since) {
-        this.extent = extent;
-        this.since = since;
+    RepairJob(final long extent, final long plannedAt) {
+        this(extent, plannedAt, new RepairHistory(), null);
     }
 
-    /** Returns whether this is a move that reads the segment it replaces, which may be the only undamaged one. */
-    boolean readsOriginal(final List<Integer> usable) {
-        final RepairPlan planned = Objects.requireNonNull(plan);
-        return planned.isMove()
-                && usable.contains(planned.chunk())
-                && (failures < MAX_ORIGINAL_FAILURES
-                        || failures % 2 == 0
-                        || usable.size() <= planned.kind().needed());
+    private RepairJob(
+            final long extent, final long plannedAt, final RepairHistory history, final @Nullable RepairJob overtaken) {
+        this.extent = extent;
+        this.plannedAt = plannedAt;
+        this.history = history;
+        this.overtaken = overtaken;
+    }
+
+    static RepairJob of(final Reposition reposition) {
+        return (RepairJob) Objects.requireNonNull(reposition.attachment());
+    }
+
+    /** Returns a job for another segment of the extent, to run while this one has no destination. */
+    RepairJob newSibling() {
+        return new RepairJob(extent, plannedAt, history.forSibling(), this);
+    }
+
+    // Transitions
+
+    /** Creates the request for a plan. {@code usable} are the chunks that may be read. */
+    Reposition onPlanned(
+            final RepairPlan plan, final ExtentPolicy policy, final List<Integer> usable, final boolean isBackingOff) {
+        final Reposition reposition = plan.toReposition(policy)
+                .readsOriginal(readsOriginal(plan, usable))
+                .attach(this);
+        request = new Request(plan, policy, reposition);
+        if (isBackingOff) {
+            lifecycle.transition(JobState.BACKING_OFF, history.lastFailure());
+        } else {
+            lifecycle.transition(JobState.REQUESTED, "it is queued for a destination and slots");
+        }
+        return reposition;
+    }
+
+    void onGranted(final long nowNs) {
+        reservedAtNs = nowNs;
+        lifecycle.transition(JobState.RESERVED, "the server has granted a destination");
+    }
+
+    void onHeldUp(final String reason) {
+        lifecycle.transition(JobState.RESERVED, reason);
+    }
+
+    void onCopyStarted(final Attempt started) {
+        attempt = started;
+        history.onCopyStarted();
+        lifecycle.transition(
+                JobState.COPYING, "it is being copied to chunk " + reposition().destination());
+    }
+
+    void onCopied() {
+        if (state() != JobState.ABANDONED) {
+            lifecycle.transition(
+                    JobState.VERIFYING, "chunk " + reposition().destination() + " must list the new segment");
+        }
+    }
+
+    void onAbandoned() {
+        lifecycle.transition(
+                JobState.ABANDONED,
+                "the copy to chunk " + reposition().destination() + " cannot succeed, but has not returned");
+    }
+
+    void onSaving() {
+        lifecycle.transition(JobState.SAVING, "the outcome of its save in the table is not known");
+    }
+
+    void onAttemptEnded(final String reason) {
+        lifecycle.transition(JobState.WAITING, reason);
+    }
+
+    void onEnded(final String reason) {
+        lifecycle.transition(JobState.ENDED, reason);
+    }
+
+    // Queries
+
+    long extent() {
+        return extent;
+    }
+
+    JobState state() {
+        return lifecycle.state();
+    }
+
+    JobStatus status() {
+        if (state() == JobState.REQUESTED && reposition().refusal() != ResultCode.OK) {
+            // The queue repeats a refused request by itself, and has the latest answer.
+            return new JobStatus(
+                    JobStatus.Type.REPAIR,
+                    state(),
+                    JobLifecycle.describeRefusal(
+                            reposition().refusal(), reposition().reason()));
+        }
+        return lifecycle.status();
+    }
+
+    RepairHistory history() {
+        return history;
+    }
+
+    @Nullable
+    RepairJob overtaken() {
+        return overtaken;
+    }
+
+    /** Returns the job that this one has overtaken, or else this one. */
+    RepairJob owner() {
+        return overtaken == null ? this : overtaken;
+    }
+
+    List<RepairJob> siblings() {
+        return siblings;
+    }
+
+    /** Returns the plan of the latest request, or null if there has been none. */
+    @Nullable
+    RepairPlan lastPlan() {
+        return request == null ? null : request.plan;
+    }
+
+    RepairPlan plan() {
+        return Objects.requireNonNull(request).plan;
+    }
+
+    ExtentPolicy policy() {
+        return Objects.requireNonNull(request).policy;
+    }
+
+    Reposition reposition() {
+        return Objects.requireNonNull(request).reposition;
+    }
+
+    Attempt attempt() {
+        return Objects.requireNonNull(attempt);
+    }
+
+    long plannedAt() {
+        return plannedAt;
+    }
+
+    /** Makes the guard require listings that begin after this {@link Listings#sequence}. */
+    void requireListingsAfter(final long sequence) {
+        plannedAt = sequence;
+    }
+
+    long reservedAtNs() {
+        return reservedAtNs;
+    }
+
+    /** Returns whether the latest request is a move for balance, spread or locality. */
+    boolean isOptionalMove() {
+        final Reposition reposition = reposition();
+        return reposition.isForBalance() || reposition.isForSpread() || reposition.isForLocality();
+    }
+
+    boolean lacksDestination() {
+        return state() == JobState.REQUESTED && reposition().lacksDestination();
     }
 
     /**
-     * Returns which of the {@code usable} chunks to read, or none if they are too few. The first attempt follows
-     * {@code ranked}, the server's order of preference. The concurrency slots stay on the server's choice.
+     * Returns whether the extent's tier has no usable destination for this repair. Waiting for a temporarily unavailable
+     * chunk that would preserve the spread does not count.
      */
-    List<Integer> sources(final int[] ranked, final List<Integer> usable) {
-        final RepairPlan planned = Objects.requireNonNull(plan);
-        if (readsOriginal(usable)) {
-            return List.of(planned.chunk());
+    boolean isBlocked(final long nowNs) {
+        return history.isBlocked(lacksDestination() && reposition().reason() != Reason.SPREAD_AWAITED, nowNs);
+    }
+
+    /**
+     * Returns which of the {@code usable} chunks to read, or none if they are too few. The first attempt follows the
+     * server's order of preference. The concurrency slots stay on the server's choice.
+     */
+    List<Integer> sources(final List<Integer> usable) {
+        final RepairPlan plan = plan();
+        if (readsOriginal(plan, usable)) {
+            return List.of(plan.chunk());
         }
-        final List<Integer> ids = Stream.concat(Arrays.stream(ranked).boxed(), planned.sources().stream())
+        final List<Integer> ids = Stream.concat(
+                        Arrays.stream(reposition().readFrom()).boxed(), plan.sources().stream())
                 .distinct()
-                .filter(id -> id != planned.chunk() && usable.contains(id))
+                .filter(id -> id != plan.chunk() && usable.contains(id))
                 .toList();
-        final int needed = planned.kind().needed();
-        final int attempts = planned.isMove() && usable.contains(planned.chunk()) ? failures / 2 - 1 : failures;
+        final int needed = plan.kind().needed();
+        final int failures = history.failures();
+        final int attempts = plan.isMove() && usable.contains(plan.chunk()) ? failures / 2 - 1 : failures;
         return ids.size() < needed
                 ? List.of()
                 : SourceChoice.order(ids, needed, attempts).subList(0, needed);
     }
 
-    /** Creates the request for the job's plan. {@code usable} are the chunks that may be read. */
-    Reposition request(final ExtentPolicy current, final List<Integer> usable) {
-        isReleased = false;
-        reposition = Objects.requireNonNull(plan)
-                .toReposition(current)
-                .readsOriginal(readsOriginal(usable))
-                .attach(this);
-        return reposition;
-    }
-
-    /** Releases the space and slots of a copy that will not be saved. */
-    void release(final ExtentProtocol protocol) {
-        if (!isReleased) {
-            isReleased = true;
-            protocol.endReposition(Objects.requireNonNull(reposition), false);
-        }
-    }
-
-    void countFailure(final int destination, final int minRedundancy, final long nowNs) {
-        failures++;
-        failedAtNs = nowNs;
-        final RepairPlan failed = Objects.requireNonNull(plan);
-        final boolean mayWait = failed.action() == RepairPlan.Action.REFRESH
-                && failed.redundancyLeft() >= minRedundancy
-                && failures < MAX_IN_PLACE_FAILURES;
-        hasOnlyFailingDestination = failures > MAX_IN_PLACE_FAILURES && destination == avoidedChunk;
-        // The source may be at fault, so a single failure does not exclude the destination.
-        avoidedChunk = mayWait || failures == 1 ? 0 : destination;
-    }
-
-    boolean failsRepeatedly() {
-        return failures >= FAILURES_TO_REPORT;
-    }
-
-    long backoffNs() {
-        return Math.min(MAX_BACKOFF_NS, MIN_BACKOFF_NS << Math.min(failures - 1, MAX_IN_PLACE_FAILURES));
-    }
-
-    /**
-     * Returns whether the extent's tier has no usable destination for this repair: either the server keeps choosing a
-     * chunk to which copies fail, or it has found none for {@link #BLOCKED_AFTER_NS}. Waiting for a temporarily
-     * unavailable chunk that would preserve the spread does not count.
-     */
-    boolean isBlocked(final long nowNs) {
-        final boolean isRefused =
-                reposition != null && reposition.lacksDestination() && reposition.reason() != Reason.SPREAD_AWAITED;
-        return hasOnlyFailingDestination
-                || (isRefused && refusedSinceNs != null && nowNs - refusedSinceNs >= BLOCKED_AFTER_NS);
+    /** Returns whether this is a move that reads the segment it replaces, which may be the only undamaged one. */
+    private boolean readsOriginal(final RepairPlan plan, final List<Integer> usable) {
+        final int failures = history.failures();
+        return plan.isMove()
+                && usable.contains(plan.chunk())
+                && (failures < MAX_ORIGINAL_FAILURES
+                        || failures % 2 == 0
+                        || usable.size() <= plan.kind().needed());
     }
 }

@@ -27,11 +27,23 @@ final class RunningCopies {
     /**
      * A segment copy in progress.
      *
-     * @param number identifies the copy when the server reclaims its concurrency slots.
+     *
      * @param isRebuild whether it is a rebuild on another chunk, for which non-urgent moves between tiers wait; false
      *     for one that keeps failing.
      */
-    private record Running(RepairJob job, long number, Copy copy, boolean isMove, boolean isRebuild) {}
+    private record Running(RepairJob job, boolean isRebuild) {
+        Copy copy() {
+            return job.attempt().copy();
+        }
+
+        CopyProgress progress() {
+            return job.attempt().progress();
+        }
+
+        boolean isMove() {
+            return job.plan().isMove();
+        }
+    }
 
     private final Map<Long, Running> byExtent = new HashMap<>();
 
@@ -40,9 +52,16 @@ final class RunningCopies {
 
     private @Nullable Long rebuiltAtNs;
 
-    void add(final RepairJob job, final long number, final Copy copy, final RepairPlan plan) {
-        final boolean isRebuild = plan.action() == RepairPlan.Action.REBUILD && !job.failsRepeatedly();
-        byExtent.put(job.extent, new Running(job, number, copy, plan.isMove(), isRebuild));
+    void add(final RepairJob job) {
+        final boolean isRebuild = job.plan().action() == RepairPlan.Action.REBUILD
+                && !job.history().failsRepeatedly();
+        byExtent.put(job.extent(), new Running(job, isRebuild));
+    }
+
+    @Nullable
+    RepairJob jobOf(final long extent) {
+        final Running running = byExtent.get(extent);
+        return running == null ? null : running.job;
     }
 
     void onUnprotected(final long extent, final long nowNs) {
@@ -63,10 +82,13 @@ final class RunningCopies {
     void releaseStalled(final ExtentProtocol protocol, final int maxCopies) {
         long limit = maxCopies;
         for (final Running each : byExtent.values()) {
-            if (each.job.isAwaitingCall && each.copy.progress().isAbandoned()) {
-                each.job.release(protocol);
+            final RepairJob job = each.job;
+            final boolean awaitsCall = job.state() == JobState.COPYING || job.state() == JobState.VERIFYING;
+            if (awaitsCall && each.progress().isAbandoned()) {
+                job.onAbandoned();
+                protocol.endReposition(job.reposition(), false);
             }
-            limit += !each.job.isReleased && each.copy.progress().isStalled() ? 1 : 0;
+            limit += job.state() != JobState.ABANDONED && each.progress().isStalled() ? 1 : 0;
         }
         protocol.repositions().maxRunning((int) Math.min(limit, Integer.MAX_VALUE));
     }
@@ -79,39 +101,39 @@ final class RunningCopies {
 
     boolean isRebuilding(final long nowNs) {
         return byExtent.values().stream()
-                        .anyMatch(
-                                each -> each.isRebuild && !each.copy.progress().isStalled())
+                        .anyMatch(each -> each.isRebuild && !each.progress().isStalled())
                 || (rebuiltAtNs != null && nowNs - rebuiltAtNs < REBUILD_GAP_NS);
     }
 
     void onSlotsLost(final long number) {
-        cancelIf(each -> each.number == number);
+        cancelIf(each -> each.job.reposition().number() == number);
     }
 
     void onChunkLost(final int chunk) {
-        cancelIf(each -> each.copy.destination().id() == chunk
-                || each.copy.sources().stream().anyMatch(source -> source.id() == chunk)
-                || (each.isMove && each.copy.extent().isCurrentOn(chunk)));
+        cancelIf(each -> each.copy().destination().id() == chunk
+                || each.copy().sources().stream().anyMatch(source -> source.id() == chunk)
+                || (each.isMove() && each.copy().extent().isCurrentOn(chunk)));
     }
 
     /**
      * Cancels an extent's running copy if the extent was deleted. Also cancels a move, but not a rebuild, if the
-     * extent's segments have changed since it began, for example by becoming stale. The extent is looked up in
-     * {@code books}.
+     * extent's segments have changed since it began, for example by becoming stale.
      */
-    void review(final long id, final ExtentAccounting books) {
+    void review(final long id, final TableAccess table) {
         final Running running = byExtent.get(id);
         if (running != null) {
-            final Extent extent = books.extent(id);
+            final Extent extent = table.extent(id);
             if (extent == null
-                    || (running.isMove
-                            && !extent.segments().equals(running.copy.extent().segments()))) {
-                running.copy.cancel();
+                    || (running.isMove()
+                            && !extent.segments().equals(running.copy().extent().segments()))) {
+                running.progress().cancel();
             }
         }
     }
 
     private void cancelIf(final Predicate<Running> isObsolete) {
-        byExtent.values().stream().filter(isObsolete).forEach(each -> each.copy.cancel());
+        byExtent.values().stream()
+                .filter(isObsolete)
+                .forEach(each -> each.progress().cancel());
     }
 }

@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
 final class TableUnavailableException extends RuntimeException {
     static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** The reason that a job gives for this failure. */
+    static final String REASON = "the table cannot be read";
+
     private static final long serialVersionUID = 1;
 
     TableUnavailableException(final Throwable cause) {

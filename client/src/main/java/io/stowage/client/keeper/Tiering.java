@@ -5,8 +5,6 @@ import io.stowage.client.keeper.ConversionPlan.Lane;
 import io.stowage.client.keeper.ConversionPlan.Step;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.codecs.DrainMode;
-import io.stowage.codecs.Health;
-import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,11 +13,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which extents move to another tier or space class, and when: by their policies, their accesses and the
- * server's tiering modes for their pools.
- */
-final class Tiering implements Conversions.Planner {
+/** Finds the extents that need a conversion, and offers them to {@link Conversions} in turn. */
+final class Tiering implements ConversionListener {
     /**
      * The maximum number of extents examined for each queue and pool in one round. Rounds are a tick apart unless a
      * conversion makes progress, so blocked extents cost little.
@@ -29,14 +24,16 @@ final class Tiering implements Conversions.Planner {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final KeeperComponents components;
-    private final Repairs repairs;
-    private final PolicyObstacles obstacles;
-    private final PoolModes modes = new PoolModes();
-    private final ConversionRetries retries = new ConversionRetries();
     private final Conversions conversions;
+    private final ConversionPlanner planner;
+    private final ConversionRetries retries;
+    private final PolicyObstacles obstacles;
+    private final PoolModes modes;
     private final SinkCandidates candidates;
     private final AccessHistory history;
+    private final TableAccess table;
+    private final ChunkMap chunks;
+    private final DiskAccess disks;
 
     /**
      * The queues of extents that are hot, cannot be repaired in their tier, or differ from their policy. Extents that
@@ -55,35 +52,28 @@ final class Tiering implements Conversions.Planner {
     private long roundAtNs;
     private long nowNs;
 
-    Tiering(final KeeperComponents components, final Repairs repairs) {
-        this.components = components;
-        this.repairs = repairs;
-        obstacles = new PolicyObstacles(components, retries);
-        conversions = new Conversions(components, repairs, retries, this);
-        candidates = new SinkCandidates(components.settings());
-        history = new AccessHistory(components.settings().elevationWindowNs);
+    Tiering(
+            final Conversions conversions,
+            final ConversionPlanner planner,
+            final ConversionRetries retries,
+            final PolicyObstacles obstacles,
+            final PoolModes modes,
+            final SinkCandidates candidates,
+            final AccessHistory history,
+            final TableAccess table,
+            final ChunkMap chunks,
+            final DiskAccess disks) {
+        this.conversions = conversions;
+        this.planner = planner;
+        this.retries = retries;
+        this.obstacles = obstacles;
+        this.modes = modes;
+        this.candidates = candidates;
+        this.history = history;
+        this.table = table;
+        this.chunks = chunks;
+        this.disks = disks;
         Lane.ALL.forEach(this::queue);
-    }
-
-    void attach(final ExtentProtocol protocol) {
-        conversions.attach(protocol);
-        obstacles.attach(protocol);
-    }
-
-    PolicyObstacles obstacles() {
-        return obstacles;
-    }
-
-    Map<Integer, Long> failing() {
-        return retries.failing();
-    }
-
-    Conversions conversions() {
-        return conversions;
-    }
-
-    PoolModes modes() {
-        return modes;
     }
 
     /**
@@ -101,76 +91,28 @@ final class Tiering implements Conversions.Planner {
      */
     void review(final long id, final @Nullable Extent extent, final ExtentPolicy policy, final long timeNs) {
         nowNs = timeNs;
+        planner.onTime(nowNs);
         conversions.review(id, extent);
-        final int pool = extent == null ? 0 : components.chunks().poolOf(extent);
+        final int pool = extent == null ? 0 : chunks.poolOf(extent);
         final boolean maySink = extent != null
                 && extent.kind().tier() == Tier.PERFORMANCE
                 && policy.performance() != null
                 && policy.capacity() != null;
-        if (extent != null && maySink && pool != 0 && components.disks().isTiered()) {
+        if (extent != null && maySink && pool != 0 && disks.isTiered()) {
             candidates.review(extent, pool, nowNs);
             pools.add(pool);
         } else {
             candidates.remove(id);
         }
-        final ConversionPlan plan = extent == null ? null : plan(extent, policy, pool);
+        final ConversionPlan plan = extent == null ? null : planner.plan(extent, policy, pool);
         obstacles.review(id, policy, maySink || (plan != null && !plan.isResize()));
         obstacles.reviewRedundancy(id, extent, policy);
         if (plan == null) {
             retries.forget(id);
-        } else if (isPossible(plan)) {
+        } else if (planner.isPossible(plan)) {
             pools.add(pool);
             enqueue(id, plan, nowNs);
         }
-    }
-
-    @Override
-    public boolean isUrgent(final ConversionPlan plan) {
-        return plan.cause() == Cause.REBUILD
-                || (plan.step() == Step.SINK && modes.of(plan.pool()).drain() == DrainMode.FAST)
-                || (plan.cause() == Cause.DRAIN && !plan.chunks().stream().allMatch(this::isSafeToWaitOn));
-    }
-
-    /**
-     * Returns whether a segment can stay on a chunk while a drain waits: the chunk is known, is not in health state
-     * WARNING, and is either not isolated or only in maintenance. It need not be reachable.
-     */
-    private boolean isSafeToWaitOn(final int id) {
-        final Chunk chunk = components.chunks().get(id);
-        return chunk != null
-                && chunk.health() != Health.WARNING
-                && (chunk.isolation() == Isolation.NONE || chunk.isolation() == Isolation.MAINTENANCE);
-    }
-
-    @Override
-    public @Nullable ConversionPlan plan(final Extent extent) {
-        return plan(extent, components.policy(extent), components.chunks().poolOf(extent));
-    }
-
-    private @Nullable ConversionPlan plan(final Extent extent, final ExtentPolicy policy, final int pool) {
-        if (pool == 0) {
-            return null;
-        }
-        final boolean isDue = extent.kind().tier() == Tier.PERFORMANCE
-                ? candidates.isDue(extent.id(), modes.of(pool).drain(), nowNs)
-                : modes.of(pool).mayElevate() && history.isHot(extent.id(), nowNs);
-        final ConversionPlan plan = ConversionPlan.of(extent, policy, pool, isDue, repairs.blockedPlan(extent));
-        final ConversionPlan resize =
-                components.settings().appliesReplicaCounts ? ConversionPlan.resize(extent, policy, pool) : null;
-        return resize == null || (plan != null && isPossible(plan)) ? plan : resize;
-    }
-
-    private boolean isPossible(final ConversionPlan plan) {
-        return plan.isResize() || components.disks().isTiered();
-    }
-
-    /**
-     * Restarts the pool's scan for extents to move down to the CAPACITY tier, because it skipped the least recently
-     * used ones while space was refused.
-     */
-    @Override
-    public void onUnblocked(final int pool) {
-        candidates.rewind(pool);
     }
 
     @Override
@@ -192,6 +134,7 @@ final class Tiering implements Conversions.Planner {
 
     int poll(final ExtentProtocol protocol, final long timeNs) {
         nowNs = timeNs;
+        planner.onTime(nowNs);
         if (pools.isEmpty() || (!conversions.needsAdvance() && Math.abs(nowNs - roundAtNs) < TICK_NS)) {
             return 0;
         }
@@ -226,9 +169,9 @@ final class Tiering implements Conversions.Planner {
      */
     private boolean offer(final long id, final Lane lane) {
         try {
-            final Extent extent = components.accounting().extent(id);
-            final ConversionPlan plan = extent == null ? null : plan(extent);
-            if (extent == null || plan == null || !isPossible(plan)) {
+            final Extent extent = table.extent(id);
+            final ConversionPlan plan = extent == null ? null : planner.plan(extent);
+            if (extent == null || plan == null || !planner.isPossible(plan)) {
                 retries.forget(id);
             } else if (plan.lane().equals(lane)) {
                 return conversions.offer(extent, plan, nowNs);

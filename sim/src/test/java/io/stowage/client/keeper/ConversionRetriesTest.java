@@ -16,11 +16,11 @@ class ConversionRetriesTest {
         final ConversionPlan pin = new ConversionPlan(
                 ConversionPlan.Cause.POLICY, ConversionPlan.Step.RECLASSIFY, FAST, List.of(), PINNED, 1);
         for (int i = 0; i < 4; i++) {
-            retries.onRefused(1, pin, PolicyObstacle.REFUSED, false, TimeUnit.SECONDS.toNanos(5L * i));
+            retries.onRefused(1, pin, PolicyObstacle.REFUSED, false, "refused", TimeUnit.SECONDS.toNanos(5L * i));
         }
 
         retries.onGranted(1, pin);
-        retries.onFailed(1, List.of(1, 2, 3), true, TimeUnit.SECONDS.toNanos(20));
+        retries.onFailed(1, List.of(1, 2, 3), true, "failed", TimeUnit.SECONDS.toNanos(20));
 
         assertThat(retries.failures(1)).isOne();
         assertThat(retries.failing()).isEmpty();

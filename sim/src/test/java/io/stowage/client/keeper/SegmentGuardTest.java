@@ -97,6 +97,25 @@ class SegmentGuardTest extends StoreFixture {
     }
 
     @Test
+    void shouldJudgeACopyAgainBeforeItEmptiesItsDestination() throws IOException {
+        final List<Disk> replicas = writeOne(THREE);
+        final Disk stale = replicas.getFirst();
+        addDisks(2);
+        markStale(stale);
+        store.await("a copy begins", () -> store.keeper.isCopying(1));
+
+        // The extent loses its redundancy between the call and its first step.
+        final Disk source = disks.of(disks.copies.getLast().sources().getFirst().id());
+        source.refusesReads = true;
+        markStale(replicas.get(replicas.indexOf(source) == 1 ? 2 : 1));
+        store.runFor(10_000);
+
+        assertThat(generation(stale)).isOne();
+        source.refusesReads = false;
+        store.awaitConsistent();
+    }
+
+    @Test
     void shouldNotCopyToADiskThatWasNeverListed() {
         final List<Disk> replicas = writeOne(THREE);
         disks.unlisted.add(4);
