@@ -89,7 +89,7 @@ final class Allocations {
     private final boolean savesTogether;
     private final ChunkMap chunks;
     private final UsedIds usedIds;
-    private final KeeperCounters counters;
+    private final CounterValues counters;
     private final ReportRequests reports;
     private final Prefetcher prefetcher;
     private final ReserveRequest request = new ReserveRequest();
@@ -122,7 +122,7 @@ final class Allocations {
             final ExtentAccounting accounting,
             final TableAccess table,
             final ChunkMap chunks,
-            final KeeperCounters counters,
+            final CounterValues counters,
             final ReportRequests reports) {
         this.prefetcher = prefetcher;
         this.usedIds = usedIds;

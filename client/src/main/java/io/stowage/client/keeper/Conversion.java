@@ -12,7 +12,7 @@ public final class Conversion {
     private final ExtentKind target;
     private final List<Chunk> sources;
     private final List<Chunk> destinations;
-    private final CopyProgress progress;
+    private final ApiFactory.CopyControl control;
     private final FencingToken token;
 
     Conversion(
@@ -20,13 +20,14 @@ public final class Conversion {
             final ExtentKind target,
             final List<Chunk> sources,
             final List<Chunk> destinations,
-            final FencingToken token) {
+            final FencingToken token,
+            final ApiFactory.CopyControl control) {
         this.token = token;
         this.extent = extent;
         this.target = target;
         this.sources = sources;
         this.destinations = destinations;
-        progress = new CopyProgress(extent, isInPlace() ? List.of() : sources, destinations, true);
+        this.control = control;
     }
 
     /**
@@ -73,7 +74,7 @@ public final class Conversion {
      * destination, and a server that was unreachable for too long.
      */
     public boolean isCancelled() {
-        return progress.isCancelled();
+        return control.isCancelled();
     }
 
     /**
@@ -87,15 +88,11 @@ public final class Conversion {
     public CompletableFuture<Long> inBlocks(final int blockBytes, final BlockCopier copier) {
         return isInPlace()
                 ? CompletableFuture.completedFuture(extent.generation())
-                : progress.inBlocks(blockBytes, copier);
+                : control.inBlocks(blockBytes, copier);
     }
 
     /** {@return the {@link Disks#usesFencing fencing} token for all requests of this conversion} */
     public FencingToken token() {
         return token;
-    }
-
-    CopyProgress progress() {
-        return progress;
     }
 }

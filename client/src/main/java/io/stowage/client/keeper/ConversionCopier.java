@@ -105,9 +105,11 @@ final class ConversionCopier {
             // The generation may be in memory only. After a crash, segments newer than the table would not be deleted.
             table.saveAgain(extent);
         }
-        final Conversion conversion = new Conversion(
-                extent, job.plan().target(), lookUp(sources), lookUp(job.destinations()), fencing.next());
-        final CopyProgress progress = conversion.progress();
+        final List<Chunk> from = lookUp(sources);
+        final List<Chunk> to = lookUp(job.destinations());
+        final CopyProgress progress = new CopyProgress(extent, job.plan().isInPlace() ? List.of() : from, to, true);
+        final Conversion conversion =
+                ApiFactory.INSTANCE.conversion(extent, job.plan().target(), from, to, fencing.next(), progress);
         job.onCopyStarted(new ConversionJob.Attempt(conversion, progress, job.currentIncarnations(chunks)));
         writes.onCopyStarted(job.extent(), progress);
         repairs.review(job.extent(), nowNs);

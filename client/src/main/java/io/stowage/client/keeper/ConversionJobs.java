@@ -20,7 +20,7 @@ final class ConversionJobs {
     private final DiskAccess disks;
     private final OrphanCollector orphans;
     private final WriteGate writes;
-    private final KeeperCounters counters;
+    private final CounterValues counters;
     private final Map<Long, ConversionJob> byExtent = new LinkedHashMap<>();
     private final Map<Lane, Integer> waiting = new HashMap<>();
     private ConversionListener listener = (extent, plan, isSaved) -> {};
@@ -38,7 +38,7 @@ final class ConversionJobs {
             final DiskAccess disks,
             final OrphanCollector orphans,
             final WriteGate writes,
-            final KeeperCounters counters) {
+            final CounterValues counters) {
         this.planner = planner;
         this.retries = retries;
         this.slots = slots;
@@ -124,7 +124,7 @@ final class ConversionJobs {
         return extent != null
                 && plan.matches(extent)
                 && (plan.isInPlace()
-                        || policies.policy(extent).kindIn(plan.target().tier()) != null);
+                        || Extents.kindIn(policies.policy(extent), plan.target().tier()) != null);
     }
 
     /** Ends a job without a change, and delays the next. If {@code areSuspect}, later ones avoid its destinations in turn. */

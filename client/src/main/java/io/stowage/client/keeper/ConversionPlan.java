@@ -87,7 +87,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
             final @Nullable RepairPlan blocked) {
         final ExtentKind kind = extent.kind();
         final boolean isFast = kind.tier() == Tier.PERFORMANCE;
-        final ExtentKind sameTierKind = policy.kindIn(kind.tier());
+        final ExtentKind sameTierKind = Extents.kindIn(policy, kind.tier());
         final ExtentKind otherTierKind = isFast ? policy.capacity() : policy.performance();
         if (otherTierKind != null
                 && (sameTierKind == null || (blocked == null ? isDue : keepsRedundancy(blocked, otherTierKind)))) {
@@ -134,7 +134,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
     /** Returns the step towards the policy's replica count, or null if that is met or either kind is an erasure code. */
     static @Nullable ConversionPlan resize(final Extent extent, final ExtentPolicy policy, final int pool) {
         final ExtentKind kind = extent.kind();
-        final ExtentKind wanted = policy.kindIn(kind.tier());
+        final ExtentKind wanted = Extents.kindIn(policy, kind.tier());
         if (wanted == null || wanted.dataShards() + kind.dataShards() > 0 || wanted.segments() == kind.segments()) {
             return null;
         }
@@ -144,7 +144,7 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
                 change > 0 ? Step.ADD_REPLICA : Step.DROP_REPLICA,
                 kind,
                 extent.segments(),
-                kind.withSegments(kind.segments() + change),
+                Extents.withSegments(kind, kind.segments() + change),
                 pool);
     }
 

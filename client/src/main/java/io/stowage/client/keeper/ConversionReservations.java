@@ -72,7 +72,7 @@ final class ConversionReservations {
             final ExtentProtocol protocol, final ConversionJob job, final Extent extent, final Purpose purpose) {
         final ConversionPlan plan = job.plan();
         final ExtentPolicy policy = policies.policy(extent);
-        Allocations.describe(request, plan.isResize() ? plan.target().withSegments(1) : plan.target(), purpose)
+        Allocations.describe(request, plan.isResize() ? Extents.withSegments(plan.target(), 1) : plan.target(), purpose)
                 .pool(plan.pool())
                 .preferZone(policy.preferredZone());
         if (plan.isInPlace()) {

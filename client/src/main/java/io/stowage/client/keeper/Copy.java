@@ -12,7 +12,7 @@ public final class Copy {
     private final int index;
     private final List<Chunk> sources;
     private final Chunk destination;
-    private final CopyProgress progress;
+    private final ApiFactory.CopyControl control;
     private final FencingToken token;
 
     Copy(
@@ -20,14 +20,14 @@ public final class Copy {
             final int index,
             final List<Chunk> sources,
             final Chunk destination,
-            final FencingToken token) {
+            final FencingToken token,
+            final ApiFactory.CopyControl control) {
         this.token = token;
         this.extent = extent;
         this.index = index;
         this.sources = sources;
         this.destination = destination;
-        progress = new CopyProgress(
-                extent, sources, List.of(destination), extent.kind().dataShards() == 0);
+        this.control = control;
     }
 
     /** {@return the extent, as the table had it when the copy began} */
@@ -59,7 +59,7 @@ public final class Copy {
      * unreachable for too long.
      */
     public boolean isCancelled() {
-        return progress.isCancelled();
+        return control.isCancelled();
     }
 
     /**
@@ -73,7 +73,7 @@ public final class Copy {
      * @throws IllegalStateException if this method was called before.
      */
     public CompletableFuture<Long> inBlocks(final int blockBytes, final BlockCopier copier) {
-        return progress.inBlocks(blockBytes, copier);
+        return control.inBlocks(blockBytes, copier);
     }
 
     /** {@return the {@link Disks#usesFencing fencing} token for all requests of this copy} */
@@ -82,10 +82,6 @@ public final class Copy {
     }
 
     void cancel() {
-        progress.cancel();
-    }
-
-    CopyProgress progress() {
-        return progress;
+        control.cancel();
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #inBlocks} and {@link #isCancelled} may be called on any thread, and the rest only on the keeper's.
  */
-final class CopyProgress {
+final class CopyProgress implements ApiFactory.CopyControl {
     /** How long a step, or a cancelled copy, may take before it stops delaying the copies of other extents. */
     private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -88,15 +88,18 @@ final class CopyProgress {
         return extent.id();
     }
 
-    boolean isCancelled() {
+    @Override
+    public boolean isCancelled() {
         return isCancelled;
     }
 
-    void cancel() {
+    @Override
+    public void cancel() {
         isCancelled = true;
     }
 
-    CompletableFuture<Long> inBlocks(final int blockBytes, final BlockCopier copier) {
+    @Override
+    public CompletableFuture<Long> inBlocks(final int blockBytes, final BlockCopier copier) {
         final Plan given = new Plan(Objects.requireNonNull(copier), new DirtyBlocks(extentBytes, blockBytes));
         if (!plan.compareAndSet(null, given)) {
             throw new IllegalStateException("inBlocks was already called for this copy");
@@ -242,7 +245,7 @@ final class CopyProgress {
             final Extent now = table.extent(extent.id());
             if (now == null || isCancelled || table.isReadOnly()) {
                 fail("the copy was cancelled");
-            } else if (!sources.stream().allMatch(source -> now.isCurrentOn(source.id()))) {
+            } else if (!sources.stream().allMatch(source -> Extents.isCurrentOn(now, source.id()))) {
                 fail("a source became stale");
             } else if (!isWriteOpen && now.generation() != writtenGeneration) {
                 fail("the generation changed while no write was open; write between tryWrite and close");

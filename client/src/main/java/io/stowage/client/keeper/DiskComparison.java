@@ -181,7 +181,7 @@ final class DiskComparison {
         boolean isAnyExpected = false;
         for (int i = 0; i < ids.length; i++) {
             final Extent extent = lookUpOrSkip(ids[i]);
-            if (extent != null && extent.isCurrentOn(chunk.id())) {
+            if (extent != null && Extents.isCurrentOn(extent, chunk.id())) {
                 extents[i] = extent;
                 isAnyExpected = true;
                 unconfirmed += extent.generation() > 0 ? 1 : 0;

@@ -34,7 +34,7 @@ record DiskSegment(long extent, int chunk, @Nullable Tier tier, long generation,
     }
 
     boolean isCurrentIn(final @Nullable Extent entry) {
-        return entry != null && entry.isCurrentOn(chunk) && isInTierOf(entry);
+        return entry != null && Extents.isCurrentOn(entry, chunk) && isInTierOf(entry);
     }
 
     boolean isInTierOf(final Extent entry) {

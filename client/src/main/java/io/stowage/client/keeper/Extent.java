@@ -1,6 +1,5 @@
 package io.stowage.client.keeper;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -57,15 +56,5 @@ public record Extent(long id, ExtentKind kind, long generation, List<Segment> se
      */
     public Extent withGeneration(final long written) {
         return new Extent(id, kind, written, segments);
-    }
-
-    Extent with(final int index, final Segment segment) {
-        final List<Segment> changed = new ArrayList<>(segments);
-        changed.set(index, segment);
-        return new Extent(id, kind, generation, changed);
-    }
-
-    boolean isCurrentOn(final int chunk) {
-        return segments.contains(new Segment(chunk, false));
     }
 }

@@ -57,7 +57,7 @@ final class ExtentAccounting {
             // poorly spread.
             extentIndex.attach(extent.id(), 0, table.policyOrNone(extent).preferredZone(), false);
             for (final Segment segment : extent.segments()) {
-                if (!segment.isVacant()) {
+                if (!Extents.isVacant(segment)) {
                     ledger.preload(
                             segment.chunk(),
                             extent.kind().spaceClass(),
@@ -167,8 +167,8 @@ final class ExtentAccounting {
             throws IOException {
         final List<Segment> segments = new ArrayList<>(extent.segments());
         segments.add(new Segment(chunk, true));
-        final Extent after =
-                new Extent(extent.id(), extent.kind().withSegments(segments.size()), extent.generation(), segments);
+        final Extent after = new Extent(
+                extent.id(), Extents.withSegments(extent.kind(), segments.size()), extent.generation(), segments);
         change(extent, after, isStored -> {
             if (isStored) {
                 recordVersion(extent.id(), version);
@@ -190,8 +190,8 @@ final class ExtentAccounting {
             final Reposition reposition,
             final TableAccess.Outcome outcome)
             throws IOException {
-        final Extent after =
-                extent.with(index, new Segment(reposition.destination(), false)).withGeneration(generation);
+        final Extent after = Extents.withSegment(extent, index, new Segment(reposition.destination(), false))
+                .withGeneration(generation);
         change(extent, after, isStored -> {
             if (isStored) {
                 drop(protocol, extent, extent.segments().get(index));
@@ -292,7 +292,7 @@ final class ExtentAccounting {
 
     void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
         final ExtentKind kind = extent.kind();
-        if (!segment.isVacant()) {
+        if (!Extents.isVacant(segment)) {
             protocol.removeSegments(version(extent.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());
         }
     }
@@ -321,7 +321,7 @@ final class ExtentAccounting {
         }
         listener.accept(extent.id());
         for (final Segment segment : extent.segments()) {
-            if (segment.isVacant()) {
+            if (Extents.isVacant(segment)) {
                 continue;
             }
             if (sign > 0) {

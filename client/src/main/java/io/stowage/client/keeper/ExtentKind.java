@@ -69,15 +69,4 @@ public record ExtentKind(int spaceClass, long segmentBytes, int segments, int da
     public int needed() {
         return Math.max(1, dataShards);
     }
-
-    /** Returns whether segments of both kinds are interchangeable: they differ at most in accounting and replica count. */
-    boolean isEncodedLike(final ExtentKind other) {
-        return segmentBytes == other.segmentBytes
-                && dataShards == other.dataShards
-                && (dataShards == 0 || segments == other.segments);
-    }
-
-    ExtentKind withSegments(final int count) {
-        return new ExtentKind(spaceClass, segmentBytes, count, dataShards, pool, priority);
-    }
 }

@@ -96,11 +96,6 @@ public record ExtentPolicy(
         return performance != null && isPrioritized(performance);
     }
 
-    @Nullable
-    ExtentKind kindIn(final Tier tier) {
-        return tier == Tier.PERFORMANCE ? performance : capacity;
-    }
-
     private static boolean isPrioritized(final ExtentKind kind) {
         return SpaceClass.priority(kind.spaceClass()) == Priority.PRIORITIZED;
     }

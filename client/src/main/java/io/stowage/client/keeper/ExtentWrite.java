@@ -5,7 +5,7 @@ package io.stowage.client.keeper;
  * the keeper, it is not thread-safe.
  */
 public final class ExtentWrite implements AutoCloseable {
-    private final WriteGate gate;
+    private final ApiFactory.WriteListener listener;
     private final long extent;
     private final long offset;
     private final long length;
@@ -13,9 +13,13 @@ public final class ExtentWrite implements AutoCloseable {
     private boolean isClosed;
 
     ExtentWrite(
-            final WriteGate gate, final long extent, final long offset, final long length, final FencingToken token) {
+            final ApiFactory.WriteListener listener,
+            final long extent,
+            final long offset,
+            final long length,
+            final FencingToken token) {
         this.token = token;
-        this.gate = gate;
+        this.listener = listener;
         this.extent = extent;
         this.offset = offset;
         this.length = length;
@@ -37,7 +41,7 @@ public final class ExtentWrite implements AutoCloseable {
     public void close() {
         if (!isClosed) {
             isClosed = true;
-            gate.onClosed(extent, offset, length);
+            listener.onClosed(extent, offset, length);
         }
     }
 }

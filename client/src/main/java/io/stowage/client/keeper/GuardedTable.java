@@ -59,8 +59,8 @@ final class GuardedTable {
             throws IOException {
         final List<Segment> segments = new ArrayList<>(extent.segments());
         segments.remove(extent.indexOf(chunk));
-        final Extent after =
-                new Extent(extent.id(), extent.kind().withSegments(segments.size()), extent.generation(), segments);
+        final Extent after = new Extent(
+                extent.id(), Extents.withSegments(extent.kind(), segments.size()), extent.generation(), segments);
         return change(extent, new Action.ReplicaDrop(plannedAt), after, outcome);
     }
 
@@ -75,6 +75,6 @@ final class GuardedTable {
     }
 
     private static Extent withStale(final Extent extent, final int chunk) {
-        return extent.with(extent.indexOf(chunk), new Segment(chunk, true));
+        return Extents.withSegment(extent, extent.indexOf(chunk), new Segment(chunk, true));
     }
 }

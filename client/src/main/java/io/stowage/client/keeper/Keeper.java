@@ -41,7 +41,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     private final ChunkMap chunks;
     private final Lease lease;
     private final ReportRequests reports;
-    private final KeeperCounters counters;
+    private final KeeperCounters publicCounters;
     private final ExtentAccounting accounting;
     private final TableAccess table;
     private final Policies policies;
@@ -95,7 +95,8 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         chunks = new ChunkMap();
         lease = new Lease(settings);
         reports = new ReportRequests();
-        counters = new KeeperCounters();
+        final CounterValues counters = new CounterValues();
+        publicCounters = ApiFactory.INSTANCE.counters(counters);
         leaseOwners = new LeaseOwners(chunks, calls, settings.leaseHintListener);
 
         // The table, what the disks hold, and how far the two can be trusted
@@ -430,7 +431,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     public boolean markStale(final long id, final int chunk, final long nowNs) throws IOException {
         final Extent extent = table.extentToChange(id);
-        if (extent == null || !extent.isCurrentOn(chunk)) {
+        if (extent == null || !Extents.isCurrentOn(extent, chunk)) {
             return true;
         }
         comparisons.onSuspect(chunk, nowNs);
@@ -496,7 +497,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     public KeeperCounters counters() {
-        return counters;
+        return publicCounters;
     }
 
     public KeeperStatus status() {

@@ -95,18 +95,18 @@ final class ListedLayout {
                 .thenComparing(each -> !each.isCurrentIn(known))
                 .thenComparing(each -> !each.belongsTo(known))
                 .thenComparingInt(DiskSegment::chunk));
-        final List<Segment> segments = new ArrayList<>(Collections.nCopies(kind.segments(), Segment.VACANT));
+        final List<Segment> segments = new ArrayList<>(Collections.nCopies(kind.segments(), Extents.VACANT));
         final List<Segment> unplaced = new ArrayList<>();
         for (final DiskSegment each :
                 isCoded() ? ranked : ranked.subList(0, Math.min(ranked.size(), kind.segments()))) {
             final Segment segment = new Segment(each.chunk(), each.generation() != generation);
-            if (indexOf(each) >= 0 && segments.get(indexOf(each)).isVacant()) {
+            if (indexOf(each) >= 0 && Extents.isVacant(segments.get(indexOf(each)))) {
                 segments.set(indexOf(each), segment);
             } else if (!isCoded() && !segments.contains(segment) && !unplaced.contains(segment)) {
                 unplaced.add(segment);
             }
         }
-        unplaced.forEach(segment -> segments.set(segments.indexOf(Segment.VACANT), segment));
+        unplaced.forEach(segment -> segments.set(segments.indexOf(Extents.VACANT), segment));
         return new Extent(id, kind, generation, segments);
     }
 }

@@ -79,7 +79,7 @@ final class OrphanCollector {
     }
 
     void add(final DiskSegment segment, final long nowNs) {
-        if (segment.chunk() != Segment.VACANT.chunk()) {
+        if (segment.chunk() != Extents.VACANT.chunk()) {
             waiting.add(segment, nowNs);
         }
     }

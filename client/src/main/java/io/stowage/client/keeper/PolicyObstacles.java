@@ -89,7 +89,7 @@ final class PolicyObstacles {
     /** Updates whether an extent's policy has another replica count or erasure code that the keeper will not apply. */
     void reviewRedundancy(final long id, final @Nullable Extent extent, final ExtentPolicy policy) {
         final ExtentKind wanted =
-                extent == null ? null : policy.kindIn(extent.kind().tier());
+                extent == null ? null : Extents.kindIn(policy, extent.kind().tier());
         final boolean isIgnored = extent != null
                 && wanted != null
                 && (wanted.dataShards() != extent.kind().dataShards()

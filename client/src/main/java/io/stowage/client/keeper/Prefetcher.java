@@ -58,7 +58,7 @@ final class Prefetcher {
     private final KeeperSettings settings;
     private final ExtentAccounting accounting;
     private final ChunkMap chunks;
-    private final KeeperCounters counters;
+    private final CounterValues counters;
     private final ReportRequests reports;
     private final StockTargets targets;
     private final ReplacementDelay replacements = new ReplacementDelay();
@@ -113,7 +113,7 @@ final class Prefetcher {
     Prefetcher(
             final ExtentAccounting accounting,
             final ChunkMap chunks,
-            final KeeperCounters counters,
+            final CounterValues counters,
             final ReportRequests reports,
             final KeeperSettings settings) {
         this.accounting = accounting;

@@ -91,7 +91,7 @@ final class RebuildRules {
                 layouts.add(new ListedLayout(
                         id,
                         kind,
-                        before != null && before.kind().isEncodedLike(kind) ? before : null,
+                        before != null && Extents.areEncodedAlike(before.kind(), kind) ? before : null,
                         inTier.stream()
                                 .filter(Listed::hasOwnId)
                                 .map(Listed::segment)
@@ -132,7 +132,7 @@ final class RebuildRules {
                 known == null || listed.stream().anyMatch(each -> each.segment.contradicts(known.kind()))
                         ? shared
                         : known.kind();
-        return !stored.isEncodedLike(given) ? null : given.segments() > stored.segments() ? shared : stored;
+        return !Extents.areEncodedAlike(stored, given) ? null : given.segments() > stored.segments() ? shared : stored;
     }
 
     private Entry judge(final ListedLayout layout, final @Nullable Extent known, final List<Listed> written) {
@@ -160,7 +160,7 @@ final class RebuildRules {
             return unreadable(
                     Outcome.AMBIGUOUS, extent, known, "the chunks that did not answer may have a newer write");
         }
-        final int vanished = Collections.frequency(extent.segments(), Segment.VACANT);
+        final int vanished = Collections.frequency(extent.segments(), Extents.VACANT);
         if (vanished >= quorum && 2 * vanished > extent.kind().segments()) {
             return unreadable(
                     Outcome.AMBIGUOUS, extent, known, "most of its segments are gone, and may have had a newer write");
@@ -187,7 +187,7 @@ final class RebuildRules {
         surplus.chunks().stream()
                 .limit(MAX_SEGMENTS - segments.size())
                 .forEach(chunk -> segments.add(new Segment(chunk, false)));
-        final ExtentKind kind = extent.kind().withSegments(segments.size());
+        final ExtentKind kind = Extents.withSegments(extent.kind(), segments.size());
         return readable(new Extent(extent.id(), kind, extent.generation(), segments), surplus.known());
     }
 
@@ -230,7 +230,7 @@ final class RebuildRules {
                 extent.kind(),
                 extent.generation(),
                 extent.segments().stream()
-                        .map(each -> kept.contains(each.chunk()) ? new Segment(each.chunk(), areStale) : Segment.VACANT)
+                        .map(each -> kept.contains(each.chunk()) ? new Segment(each.chunk(), areStale) : Extents.VACANT)
                         .toList());
     }
 
@@ -265,7 +265,8 @@ final class RebuildRules {
                     && !unlisted.contains(chunk.chunk())
                     && extent.indexOf(chunk.chunk()) < 0
                     && (kind.tier() == Tier.CAPACITY ? chunk.capacityBytes() : chunk.performanceBytes()) > 0) {
-                extent = extent.with(extent.segments().indexOf(Segment.VACANT), new Segment(chunk.chunk(), false));
+                extent = Extents.withSegment(
+                        extent, extent.segments().indexOf(Extents.VACANT), new Segment(chunk.chunk(), false));
             }
         }
         return extent.currentChunks().size() < kind.needed()

@@ -99,7 +99,7 @@ final class RebuildTally {
     /** An entry that an earlier rebuild left unreadable only repeats what the application said then. */
     private static boolean provesEncoding(final @Nullable Extent known, final ExtentKind kind) {
         return known != null
-                && known.kind().isEncodedLike(kind)
+                && Extents.areEncodedAlike(known.kind(), kind)
                 && !known.currentChunks().isEmpty();
     }
 

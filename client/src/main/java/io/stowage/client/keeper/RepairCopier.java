@@ -123,13 +123,12 @@ final class RepairCopier {
         if (OverwriteRules.isUnprotected(evidence.collect(extent), overwrite)) {
             running.onUnprotected(job.extent(), nowNs);
         }
-        final Copy copy = new Copy(
-                extent,
-                job.plan().index(),
-                overwrite.sources().stream().map(this::chunk).toList(),
-                chunk(destination),
-                fencing.next());
-        final CopyProgress progress = copy.progress();
+        final List<Chunk> sources =
+                overwrite.sources().stream().map(this::chunk).toList();
+        final CopyProgress progress = new CopyProgress(
+                extent, sources, List.of(chunk(destination)), extent.kind().dataShards() == 0);
+        final Copy copy = ApiFactory.INSTANCE.copy(
+                extent, job.plan().index(), sources, chunk(destination), fencing.next(), progress);
         job.onCopyStarted(new RepairJob.Attempt(copy, progress, chunks.incarnation(destination)));
         final RepairJob owner = jobs.register(job);
         if (owner != null) {
@@ -179,7 +178,7 @@ final class RepairCopier {
             return "its destination has restarted";
         }
         final boolean areSourcesCurrent =
-                attempt.copy().sources().stream().allMatch(source -> extent.isCurrentOn(source.id()));
+                attempt.copy().sources().stream().allMatch(source -> Extents.isCurrentOn(extent, source.id()));
         return areSourcesCurrent ? null : "a source has become stale";
     }
 
@@ -192,7 +191,7 @@ final class RepairCopier {
         final int destination = job.reposition().destination();
         // The chunk of a segment that is being rebuilt may have come back.
         final boolean replacesGoodSegment =
-                job.plan().isMove() || (extent.isCurrentOn(replaced) && chunks.isAlive(replaced));
+                job.plan().isMove() || (Extents.isCurrentOn(extent, replaced) && chunks.isAlive(replaced));
         return replacesGoodSegment
                 && (!chunks.isCurrent(protocol)
                         || protocol.isInMaintenance(destination)

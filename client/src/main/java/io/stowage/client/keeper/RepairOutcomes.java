@@ -11,7 +11,7 @@ final class RepairOutcomes {
     private final DiskAccess disks;
     private final OrphanCollector orphans;
     private final WriteGate writes;
-    private final KeeperCounters counters;
+    private final CounterValues counters;
     private final KeeperSettings settings;
     private final IntConsumer suspectListener;
 
@@ -22,7 +22,7 @@ final class RepairOutcomes {
             final DiskAccess disks,
             final OrphanCollector orphans,
             final WriteGate writes,
-            final KeeperCounters counters,
+            final CounterValues counters,
             final KeeperSettings settings,
             final IntConsumer suspectListener) {
         this.jobs = jobs;

@@ -122,7 +122,7 @@ record RepairPlan(
         if (source == null
                 || !source.isAlive()
                 || source.isLost()
-                || !extent.isCurrentOn(from)
+                || !Extents.isCurrentOn(extent, from)
                 || extent.indexOf(from) == index
                 || source.isLeaving() != (move == Action.MOVE)) {
             return null;
@@ -162,7 +162,7 @@ record RepairPlan(
             excluded.add(avoided.failing);
         }
         for (final int chunk : avoided.excluded) {
-            if (!extent.isCurrentOn(chunk) && !excluded.contains(chunk)) {
+            if (!Extents.isCurrentOn(extent, chunk) && !excluded.contains(chunk)) {
                 excluded.add(chunk);
             }
         }

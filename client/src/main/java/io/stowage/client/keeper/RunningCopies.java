@@ -112,7 +112,7 @@ final class RunningCopies {
     void onChunkLost(final int chunk) {
         cancelIf(each -> each.copy().destination().id() == chunk
                 || each.copy().sources().stream().anyMatch(source -> source.id() == chunk)
-                || (each.isMove() && each.copy().extent().isCurrentOn(chunk)));
+                || (each.isMove() && Extents.isCurrentOn(each.copy().extent(), chunk)));
     }
 
     /**

@@ -6,10 +6,4 @@ package io.stowage.client.keeper;
  * @param chunk the id of the chunk that stores it; 0 if a {@link TableRebuild} did not find it, and it awaits its repair.
  * @param isStale whether it missed a write or is missing from its disk; if so, do not read or write it.
  */
-public record Segment(int chunk, boolean isStale) {
-    static final Segment VACANT = new Segment(0, true);
-
-    boolean isVacant() {
-        return chunk == 0;
-    }
-}
+public record Segment(int chunk, boolean isStale) {}

@@ -104,7 +104,7 @@ final class SegmentReview {
     boolean onMissing(final int chunk, final Extent before, final long began, final long nowNs) throws IOException {
         final Extent extent = table.extent(before.id());
         if (extent == null
-                || !extent.isCurrentOn(chunk)
+                || !Extents.isCurrentOn(extent, chunk)
                 || extent.kind().tier() != before.kind().tier()) {
             return true;
         }

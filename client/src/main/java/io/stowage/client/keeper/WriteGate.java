@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Coordinates the application's writes with the running copies and conversions. An extent has at most one of those, from
  * the call to the application until the result is saved or discarded.
  */
-final class WriteGate {
+final class WriteGate implements ApiFactory.WriteListener {
     private final TableAccess table;
     private final Lease lease;
     private final Fencing fencing;
@@ -77,10 +77,11 @@ final class WriteGate {
         }
         generations.onWrite(extent);
         openWrites.incrementAndGet(extent);
-        return new ExtentWrite(this, extent, offset, length, fencing.next());
+        return ApiFactory.INSTANCE.write(this, extent, offset, length, fencing.next());
     }
 
-    void onClosed(final long extent, final long offset, final long length) {
+    @Override
+    public void onClosed(final long extent, final long offset, final long length) {
         openWrites.decrementAndGet(extent);
         final CopyProgress copy = copyOf(extent);
         if (copy != null) {

@@ -58,10 +58,11 @@ class GuardedDisksTest {
     @Test
     void shouldRejectAPermitForAnotherChunkOrAction() {
         final Extent extent = new Extent(1, ONE, 1, List.of(new Segment(2, false)));
-        final Copy copy = new Copy(extent, 0, List.of(chunk(2)), chunk(1), FencingToken.NONE);
+        final CopyProgress progress = new CopyProgress(extent, List.of(chunk(2)), List.of(chunk(1)), true);
+        final Copy copy = ApiFactory.INSTANCE.copy(extent, 0, List.of(chunk(2)), chunk(1), FencingToken.NONE, progress);
 
         assertThatThrownBy(() -> disks.delete(permit, chunk(2))).hasMessageStartingWith("the permit is for Deletion");
-        assertThatThrownBy(() -> disks.copy(permit, copy, copy.progress()))
+        assertThatThrownBy(() -> disks.copy(permit, copy, progress))
                 .hasMessageStartingWith("the permit is for Deletion");
         assertThat(application.calls).isEmpty();
     }

@@ -96,7 +96,8 @@ class KeeperBlockedRepairTest {
         markStale(extent, chunks.subList(0, 2));
 
         awaitCurrent(extent, chunks.get(1 - full));
-        assertThat(store.extent(extent.id()).isCurrentOn(chunks.get(full))).isFalse();
+        assertThat(Extents.isCurrentOn(store.extent(extent.id()), chunks.get(full)))
+                .isFalse();
 
         store.disks.of(chunks.get(full)).bytes = 200 * Store.MIB;
         store.awaitConsistent();
@@ -133,6 +134,6 @@ class KeeperBlockedRepairTest {
     }
 
     private void awaitCurrent(final Extent extent, final int chunk) {
-        store.await("the replica is refreshed", () -> store.extent(extent.id()).isCurrentOn(chunk));
+        store.await("the replica is refreshed", () -> Extents.isCurrentOn(store.extent(extent.id()), chunk));
     }
 }

@@ -54,7 +54,7 @@ class KeeperLocalityTest {
     }
 
     private boolean isLocal(final long id) {
-        return store.extent(id).isCurrentOn(cluster.policyOf(id).attachedNode());
+        return Extents.isCurrentOn(store.extent(id), cluster.policyOf(id).attachedNode());
     }
 
     private long inZone(final long id, final int zone) {
@@ -185,8 +185,9 @@ class KeeperLocalityTest {
         final List<Long> ids = cluster.fill(60, REPLICAS);
         store.settings.attachmentDelayNs = Long.MAX_VALUE;
         cluster.setPolicy(ids, REPLICAS.attachedTo(2));
-        final List<Long> affected =
-                ids.stream().filter(id -> store.extent(id).isCurrentOn(1)).toList();
+        final List<Long> affected = ids.stream()
+                .filter(id -> Extents.isCurrentOn(store.extent(id), 1))
+                .toList();
 
         cluster.disks.of(1).isUp = false;
         store.await("they are rebuilt", () -> store.table.extentsOn(1).isEmpty());

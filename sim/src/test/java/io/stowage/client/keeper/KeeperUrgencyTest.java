@@ -172,7 +172,8 @@ class KeeperUrgencyTest {
         lose(isSibling ? chunks.getLast() : move.destination().id());
         assertThat(move.isCancelled()).isTrue();
         store.await("it ends all the same", () -> !store.keeper.isCopying(id));
-        assertThat(store.extent(id).isCurrentOn(move.destination().id())).isEqualTo(isSibling);
+        assertThat(Extents.isCurrentOn(store.extent(id), move.destination().id()))
+                .isEqualTo(isSibling);
     }
 
     @Test

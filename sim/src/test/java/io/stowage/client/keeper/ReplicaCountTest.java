@@ -83,7 +83,7 @@ class ReplicaCountTest extends StoreFixture {
         store.fill(40, TWO);
         areSavesUncertain = isTableFaulty;
         for (final int count : List.of(4, 1, 3)) {
-            want(ExtentPolicy.of(TWO.withSegments(count)));
+            want(ExtentPolicy.of(Extents.withSegments(TWO, count)));
             store.runFor(800);
             start(store.table.asOnDisk());
             awaitReplicas(count);
@@ -95,7 +95,7 @@ class ReplicaCountTest extends StoreFixture {
     void shouldKeepTheOtherRackAndTheAttachedNode() {
         store.rack = "other";
         addDisks(1);
-        store.fill(10, TWO.withSegments(4));
+        store.fill(10, Extents.withSegments(TWO, 4));
 
         want(ExtentPolicy.of(TWO).attachedTo(2));
         awaitReplicas(2);
@@ -109,7 +109,7 @@ class ReplicaCountTest extends StoreFixture {
     void shouldKeepADroppedReplicaIfTheOtherHasVanishedUnnoticed() {
         final List<Disk> replicas = writeOne(TWO);
 
-        want(ExtentPolicy.of(TWO.withSegments(1)).attachedTo(replicas.getFirst().chunk));
+        want(ExtentPolicy.of(Extents.withSegments(TWO, 1)).attachedTo(replicas.getFirst().chunk));
         store.await("it is dropped", () -> store.extent(1).segments().size() == 1);
         replicas.getFirst().files.clear();
         store.runFor(2 * Store.COMPARE_MS);
@@ -133,7 +133,7 @@ class ReplicaCountTest extends StoreFixture {
     @Test
     void shouldReportACountThatDoesNotFitUntilItDoes() {
         writeOne(THREE);
-        want(ExtentPolicy.of(TWO.withSegments(4)));
+        want(ExtentPolicy.of(Extents.withSegments(TWO, 4)));
         assertNotApplied(PolicyObstacle.REFUSED);
 
         addDisks(1);
@@ -154,7 +154,7 @@ class ReplicaCountTest extends StoreFixture {
     @Test
     void shouldOnlyReportAnotherErasureCode() {
         writeOne(CODED);
-        for (final ExtentKind kind : List.of(CODED.withSegments(4), THREE)) {
+        for (final ExtentKind kind : List.of(Extents.withSegments(CODED, 4), THREE)) {
             want(ExtentPolicy.of(kind));
             assertNotApplied(PolicyObstacle.REDUNDANCY);
         }

@@ -47,7 +47,8 @@ class SiblingCheckTest extends StoreFixture {
         });
 
         assertThat(store.extent(1).generation()).isEqualTo(agreed);
-        assertThat(segments).allMatch(disk -> store.extent(1).isCurrentOn(disk.chunk) == (generation(disk) == agreed));
+        assertThat(segments)
+                .allMatch(disk -> Extents.isCurrentOn(store.extent(1), disk.chunk) == (generation(disk) == agreed));
         store.runFor(30_000);
         assertThat(files().values()).containsExactly(agreed, agreed, agreed);
         assertThat(store.keeper.status()).isEqualTo(KeeperStatus.SETTLED);

@@ -261,7 +261,7 @@ class UnlistedSegmentsTest {
     }
 
     private static ExtentKind replicas(final int count) {
-        return Store.REPLICAS.withSegments(count);
+        return Extents.withSegments(Store.REPLICAS, count);
     }
 
     private Extent write(final ExtentKind kind) throws IOException {

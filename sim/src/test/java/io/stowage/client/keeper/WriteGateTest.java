@@ -88,7 +88,7 @@ class WriteGateTest implements BlockCopier {
 
         seal.complete(0L);
         store.runFor(1);
-        assertThat(store.extent(ID).isCurrentOn(stale)).isTrue();
+        assertThat(Extents.isCurrentOn(store.extent(ID), stale)).isTrue();
         open(0, 1).close();
     }
 
@@ -221,7 +221,7 @@ class WriteGateTest implements BlockCopier {
 
     private void assertDiscarded(final String reason) {
         store.await("the copy ends", () -> !store.keeper.isCopying(ID));
-        assertThat(store.extent(ID).isCurrentOn(stale)).isFalse();
+        assertThat(Extents.isCurrentOn(store.extent(ID), stale)).isFalse();
         assertThat(store.errors).singleElement().asString().contains(reason);
     }
 }
