@@ -46,6 +46,11 @@
       <artifactId>stowage-engine</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -97,10 +102,8 @@
             <exclude>io/stowage/client/chunk/ChunkProtocol.java</exclude>
             <exclude>io/stowage/client/frame/CommandIdentity.java</exclude>
             <exclude>io/stowage/client/frame/Frame*.java</exclude>
-            <exclude>io/stowage/client/keeper/Keeper.java</exclude>
-            <exclude>io/stowage/client/keeper/KeeperInterceptor.java</exclude>
+            <exclude>io/stowage/client/keeper/internal/**</exclude>
             <exclude>io/stowage/client/space/KeeperChannel.java</exclude>
-            <exclude>io/stowage/client/keeper/KeeperSettings.java</exclude>
             <exclude>io/stowage/client/space/FreeRequest.java</exclude>
           </sourceFileExcludes>
           <!-- In legacy mode the plugin passes no source path, and the excluded classes could not be resolved. -->

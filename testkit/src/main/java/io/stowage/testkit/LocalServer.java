@@ -7,7 +7,7 @@ import io.stowage.client.frame.OfferCode;
 import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentTable;
-import io.stowage.client.keeper.KeeperInterceptor;
+import io.stowage.client.keeper.internal.KeeperInterceptor;
 import io.stowage.codecs.CreatePoolEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;

@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.internal.basics.ApiFactory;
+import io.stowage.client.keeper.internal.basics.CounterValues;
 import java.util.List;
 
 /** Gives the keeper's internal packages the constructors that applications must not see. {@link ApiFactory} loads it by name. */

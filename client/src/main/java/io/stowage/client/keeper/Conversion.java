@@ -1,5 +1,6 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.internal.basics.ApiFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

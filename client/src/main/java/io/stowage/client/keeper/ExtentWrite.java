@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.internal.basics.ApiFactory;
+
 /**
  * A write in progress, from {@link ExtentKeeper#tryWrite}. While it is open, no segment of the extent is replaced. Like
  * the keeper, it is not thread-safe.

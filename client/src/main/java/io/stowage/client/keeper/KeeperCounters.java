@@ -1,5 +1,7 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.keeper.internal.basics.CounterValues;
+
 /** The totals of one keeper since its start. Any thread may read them without a lock, also after the keeper is closed. */
 public final class KeeperCounters {
     private final CounterValues values;

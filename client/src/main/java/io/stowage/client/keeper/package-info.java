@@ -5,6 +5,8 @@
  * <p>The application implements {@link io.stowage.client.keeper.ExtentTable} for the metadata and
  * {@link io.stowage.client.keeper.Disks} for the data path. Unlike the lower-level clients, this package allocates
  * objects.
+ *
+ * <p>The packages below {@code internal} are not API, although their classes are public. Any release may change them.
  */
 @NullMarked
 package io.stowage.client.keeper;

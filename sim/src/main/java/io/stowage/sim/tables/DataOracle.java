@@ -1,7 +1,7 @@
 package io.stowage.sim.tables;
 
 import io.stowage.client.keeper.Extent;
-import io.stowage.client.keeper.Keeper;
+import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.codecs.Tier;
 import io.stowage.sim.store.MemoryTable;
 import io.stowage.sim.tables.Disk.Content;

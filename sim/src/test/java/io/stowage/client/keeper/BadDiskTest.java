@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.keeper.internal.copy.SourceChoice;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.Store;
 import java.io.IOException;

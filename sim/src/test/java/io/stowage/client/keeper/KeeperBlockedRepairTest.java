@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.sim.store.Store;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.keeper.internal.calls.CallFailures;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.ChunksReplyEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;

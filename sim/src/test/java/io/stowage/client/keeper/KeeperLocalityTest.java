@@ -7,6 +7,7 @@ import static io.stowage.client.keeper.PolicyCluster.PERIOD_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.keeper.PolicyCluster.Change;
+import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.BalanceState;
 import io.stowage.sim.store.Store;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.Role;

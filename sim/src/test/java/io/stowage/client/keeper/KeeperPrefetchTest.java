@@ -8,6 +8,7 @@ import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.PrefetchRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.StopResult;
+import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.PrefetchQueryDecoder;

@@ -4,6 +4,7 @@ import static io.stowage.sim.store.Store.MIB;
 import static io.stowage.sim.store.Store.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.keeper.internal.allocation.Stock;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;

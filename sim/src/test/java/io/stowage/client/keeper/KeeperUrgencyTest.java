@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.TroubleKind;

@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;

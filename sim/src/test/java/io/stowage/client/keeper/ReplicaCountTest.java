@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;

@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.MemoryDisks.Name;

@@ -5,6 +5,8 @@ import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.keeper.internal.basics.Extents;
+import io.stowage.client.keeper.internal.reconcile.DiskComparison;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.sim.store.MemoryDisks;
 import io.stowage.sim.store.MemoryDisks.Disk;

@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.sim.store.MemoryDisks;

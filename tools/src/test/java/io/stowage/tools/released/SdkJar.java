@@ -48,11 +48,8 @@ import java.util.zip.ZipEntry;
  * the public classes of the client, the SQL tables and the test kit, and the codec classes that their signatures refer to.
  */
 final class SdkJar {
-    /** Classes that are public only for Stowage's own modules, and are not part of the API. */
+    /** Classes that are public only for Stowage's own modules, and are not part of the API. So is every class in an internal package. */
     private static final Set<String> INTERNAL = Set.of(
-            "io/stowage/client/keeper/Keeper",
-            "io/stowage/client/keeper/KeeperSettings",
-            "io/stowage/client/keeper/KeeperInterceptor",
             "io/stowage/client/space/KeeperChannel",
             "io/stowage/client/sql/SqlDatabase",
             "io/stowage/client/sql/Statements",
@@ -113,15 +110,19 @@ final class SdkJar {
                 final ClassModel type = CLASS_FILE.parse(Files.readAllBytes(file));
                 final String name = type.thisClass().asInternalName();
                 // Nested classes are added through their enclosing class.
-                if (type.flags().has(AccessFlag.PUBLIC) && name.indexOf('$') < 0 && !INTERNAL.contains(name)) {
+                if (type.flags().has(AccessFlag.PUBLIC) && name.indexOf('$') < 0 && !isInternal(name)) {
                     pending.add(name);
                 }
             }
         }
     }
 
+    private static boolean isInternal(final String name) {
+        return INTERNAL.contains(name) || name.contains("/internal/");
+    }
+
     private void add(final String name) throws IOException {
-        if (INTERNAL.contains(name) || name.startsWith("io/stowage/engine/")) {
+        if (isInternal(name) || name.startsWith("io/stowage/engine/")) {
             throw new IllegalStateException("a public signature of the SDK exposes the internal class " + name);
         }
         if (classes.containsKey(name)) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /** What the keeper wants to do to one extent. Chunks are named by id, and moments as in {@link Evidence}. */
+@SuppressWarnings("doclint:missing")
 public sealed interface Action {
     /** Deletes a segment. If it is the source of a move, {@code lostBeforeMove} were already lost when that ended. */
     record Deletion(Place place, Set<Integer> lostBeforeMove) implements Action {}

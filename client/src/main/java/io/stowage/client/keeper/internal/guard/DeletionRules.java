@@ -10,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A segment is deleted only if its extent was deleted, or if listings show the whole extent elsewhere. */
+@SuppressWarnings("doclint:missing")
 public final class DeletionRules {
     private DeletionRules() {}
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param strays the extent's segments that exist on disks, but that the table does not have as current.
  * @param disks the state of each chunk that the entry, the strays or the action name, by id.
  */
+@SuppressWarnings("doclint:missing")
 public record Evidence(
         long extentId, Entry entry, List<Stray> strays, Map<Integer, Disk> disks, Table table, Keeper keeper) {
     public Evidence {

@@ -11,6 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A copy overwrites a segment only if fresh listings show its sources, and the extent would survive its failure. */
+@SuppressWarnings("doclint:missing")
 public final class OverwriteRules {
     private OverwriteRules() {}
 

@@ -1,6 +1,7 @@
 package io.stowage.client.keeper.internal.guard;
 
 /** The rule behind a wait or a refusal, with its wording for applications. */
+@SuppressWarnings("doclint:missing")
 public enum Rule {
     NO_LEASE("the server has not confirmed that this keeper is still the extent manager"),
     NOT_RECORDED("the server has not recorded the table's last change"),

@@ -30,6 +30,7 @@ package io.stowage.client.keeper.internal.guard;
  *   <li>The application's own reads and writes follow the wrong table. They do not pass the guard.
  * </ul>
  */
+@SuppressWarnings("doclint:missing")
 public final class SegmentGuard {
     private SegmentGuard() {}
 

@@ -17,6 +17,7 @@ import java.util.List;
  * The table gives up a current segment only if the extent stays readable. These actions change no disk, so they need no
  * lease: writes must be able to mark segments stale while the server is unreachable.
  */
+@SuppressWarnings("doclint:missing")
 public final class TableRules {
     private TableRules() {}
 

@@ -3,6 +3,7 @@ package io.stowage.client.keeper.internal.guard;
 import java.util.List;
 
 /** The guard's answer. */
+@SuppressWarnings("doclint:missing")
 public sealed interface Verdict {
     /** The action is safe on this evidence. Only the guard can create a permit, and it is judged again when it is used. */
     final class Permit implements Verdict {

@@ -3,7 +3,6 @@
  * {@link io.stowage.client.keeper.internal.guard.SegmentGuard}. This package uses no other part of the keeper.
  */
 @NullMarked
-@SuppressWarnings("doclint:missing")
 package io.stowage.client.keeper.internal.guard;
 
 import org.jspecify.annotations.NullMarked;

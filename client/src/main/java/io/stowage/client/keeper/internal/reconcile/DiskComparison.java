@@ -1,0 +1,303 @@
+package io.stowage.client.keeper.internal.reconcile;
+
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.internal.basics.Extents;
+import io.stowage.client.keeper.internal.calls.CallDispatcher;
+import io.stowage.client.keeper.internal.calls.TableUnavailableException;
+import io.stowage.client.keeper.internal.listing.DiskAccess;
+import io.stowage.client.keeper.internal.listing.DiskSegment;
+import io.stowage.client.keeper.internal.listing.Listings;
+import io.stowage.client.keeper.internal.table.ExtentAccounting;
+import io.stowage.client.keeper.internal.table.ExtentsByChunk;
+import io.stowage.client.keeper.internal.trust.Fencing;
+import io.stowage.codecs.ApplicationCall;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares one disk with the extent table, in steps of bounded work. It reads the expected segments from the table,
+ * lists the disk, records the differences in {@link Listings}, queues orphaned segments for deletion, and marks missing
+ * or outdated ones as stale if the extent stays readable without them.
+ *
+ * <p>Table and disk change meanwhile. A segment therefore counts as missing only if the table had it as non-stale in
+ * the same tier both before and after the listing, and it is compared with the generation from before the listing.
+ */
+@SuppressWarnings("doclint:missing")
+public final class DiskComparison {
+    /** The cost of one durable save, in table lookups. */
+    private static final int SAVE_WORK = 16;
+
+    /** The cost of judging a segment that the table does not refer to. */
+    private static final int JUDGE_WORK = 3;
+
+    private enum Phase {
+        FENCE,
+        AWAIT_FENCE,
+        READ_TABLE,
+        AWAIT_LISTING,
+        CHECK_LISTING,
+        MARK_MISSING,
+        DONE,
+        FAILED
+    }
+
+    /**
+     * A page of sorted extent ids, with their table entries from before the listing. An entry is null if no segment is
+     * expected on the disk, or once it has been found.
+     */
+    private static final class Expected {
+        private final long[] ids;
+        private final @Nullable Extent[] extents;
+
+        private Expected(final long[] ids, final @Nullable Extent[] extents) {
+            this.ids = ids;
+            this.extents = extents;
+        }
+    }
+
+    private final Chunk chunk;
+    private final ExtentAccounting accounting;
+    private final DiskAccess disks;
+    private final Fencing fencing;
+    private final Listings listings;
+    private final SegmentReview review;
+    private final CallDispatcher calls;
+    private final long began;
+    private final ExtentsByChunk.Walk walk;
+
+    /** The pages of expected extents, keyed by their first id. */
+    private final NavigableMap<Long, Expected> expected = new TreeMap<>();
+
+    private Phase phase;
+    private @Nullable Iterator<DiskSegment> listing;
+    private int marked;
+
+    /** The expected segments that were not found so far, and that the table may still list as current. */
+    private long unconfirmed;
+
+    private long requestedAtNs;
+    private boolean isComplete = true;
+
+    public DiskComparison(
+            final Chunk chunk,
+            final ExtentAccounting accounting,
+            final DiskAccess disks,
+            final Fencing fencing,
+            final Listings listings,
+            final SegmentReview review,
+            final CallDispatcher calls) {
+        this.chunk = chunk;
+        this.accounting = accounting;
+        this.disks = disks;
+        this.fencing = fencing;
+        this.listings = listings;
+        this.review = review;
+        this.calls = calls;
+        began = listings.sequence();
+        phase = fencing.isUsed() ? Phase.FENCE : Phase.READ_TABLE;
+        walk = accounting.extentsOn(chunk.id());
+    }
+
+    boolean isDone() {
+        return phase == Phase.DONE;
+    }
+
+    /** Returns whether listing the disk has failed. */
+    boolean hasFailed() {
+        return phase == Phase.FAILED;
+    }
+
+    /**
+     * Returns whether an expected segment was missing or outdated in the disk's listing, and the extent table may still
+     * have it as non-stale. Always false until the whole listing has been checked.
+     */
+    boolean contradictsTable() {
+        return unconfirmed > 0 && (phase == Phase.MARK_MISSING || phase == Phase.DONE);
+    }
+
+    /** Returns the {@link Listings#sequence} at which this comparison began. */
+    long began() {
+        return began;
+    }
+
+    /** Returns for how long the disk's listing has been outstanding; 0 if it is not. */
+    long waitedNs(final long nowNs) {
+        return phase == Phase.AWAIT_LISTING || phase == Phase.AWAIT_FENCE ? nowNs - requestedAtNs : 0;
+    }
+
+    /**
+     * Returns false if a table lookup, or saving a segment as stale, has failed so far in this comparison of a disk
+     * with the extent table. True does not mean that the comparison has finished.
+     */
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    /**
+     * Performs the next step of comparing the disk with the extent table. Returns its approximate cost, in table
+     * lookups; 0 while waiting for the disk's listing and after the comparison has ended.
+     */
+    int step(final long nowNs) {
+        try {
+            return switch (phase) {
+                case FENCE -> fencing.isReady() ? fence(nowNs) : 0;
+                case READ_TABLE -> readTable(nowNs);
+                case CHECK_LISTING -> checkListing(nowNs);
+                case MARK_MISSING -> markMissing(nowNs);
+                case AWAIT_FENCE, AWAIT_LISTING, DONE, FAILED -> 0;
+            };
+        } catch (final TableUnavailableException ignored) {
+            // Skip only this segment, so that one unreadable extent does not hide other missing segments.
+            isComplete = false;
+            return SAVE_WORK;
+        }
+    }
+
+    /** Shuts out earlier keepers first, because their calls could otherwise outdate the listing. */
+    private int fence(final long nowNs) {
+        final long epoch = fencing.epoch();
+        phase = Phase.AWAIT_FENCE;
+        requestedAtNs = nowNs;
+        calls.start(
+                ApplicationCall.LIST,
+                chunk.id(),
+                "fence chunk " + chunk.id(),
+                () -> disks.fence(chunk, epoch).thenApply(Fencing::requireValid),
+                answer -> {
+                    fencing.onAnswer(answer);
+                    phase = answer > epoch ? Phase.FENCE : Phase.READ_TABLE;
+                },
+                () -> phase = Phase.FAILED);
+        return 1;
+    }
+
+    private @Nullable Extent lookUpOrSkip(final long id) {
+        try {
+            return accounting.extent(id);
+        } catch (final TableUnavailableException ignored) {
+            isComplete = false;
+            listings.markUnconfirmed(id, chunk.id());
+            return null;
+        }
+    }
+
+    private int readTable(final long nowNs) {
+        final long[] ids = walk.next();
+        final @Nullable Extent[] extents = new Extent[ids.length];
+        boolean isAnyExpected = false;
+        for (int i = 0; i < ids.length; i++) {
+            final Extent extent = lookUpOrSkip(ids[i]);
+            if (extent != null && Extents.isCurrentOn(extent, chunk.id())) {
+                extents[i] = extent;
+                isAnyExpected = true;
+                unconfirmed += extent.generation() > 0 ? 1 : 0;
+            }
+        }
+        if (isAnyExpected) {
+            expected.put(ids[0], new Expected(ids, extents));
+        }
+        if (!walk.hasNext()) {
+            phase = Phase.AWAIT_LISTING;
+            requestedAtNs = nowNs;
+            calls.start(
+                    ApplicationCall.LIST,
+                    chunk.id(),
+                    "list the segments of chunk " + chunk.id(),
+                    () -> disks.list(chunk),
+                    segments -> {
+                        listing = segments;
+                        phase = Phase.CHECK_LISTING;
+                    },
+                    () -> phase = Phase.FAILED);
+        }
+        return 1 + ids.length;
+    }
+
+    private int checkListing(final long nowNs) {
+        if (listing == null || !listing.hasNext()) {
+            listing = null;
+            phase = Phase.MARK_MISSING;
+            return 1;
+        }
+        final DiskSegment segment = listing.next();
+        final boolean hasOwnId = segment.chunk() == chunk.id();
+        final Extent before = hasOwnId ? markFound(segment) : null;
+        final Extent extent = accounting.extent(segment.extent());
+        if (hasOwnId && extent != null && segment.isCurrentIn(extent)) {
+            return before == null ? 1 : checkCurrent(segment, before, extent, nowNs);
+        }
+        return review.onStray(chunk.id(), segment, extent, began, nowNs) ? JUDGE_WORK : 1;
+    }
+
+    /** Checks a segment that the table had as current both before and after the listing. */
+    private int checkCurrent(final DiskSegment segment, final Extent before, final Extent extent, final long nowNs) {
+        final boolean isWrongShard = segment.generation() >= before.generation()
+                && segment.isOtherShard(before)
+                && segment.isOtherShard(extent);
+        if (!isWrongShard) {
+            review.onCurrent(segment, before, extent, began, nowNs);
+            return 1;
+        }
+        try {
+            review.onWrongShard(segment, extent, began, nowNs);
+        } catch (final IOException notSaved) {
+            onNotSaved(extent.id(), notSaved);
+        }
+        return SAVE_WORK;
+    }
+
+    /** Ticks off an expected segment unless it is outdated. Returns its extent from before the listing, or null. */
+    private @Nullable Extent markFound(final DiskSegment segment) {
+        final Map.Entry<Long, Expected> page = expected.floorEntry(segment.extent());
+        final int at = page == null ? -1 : Arrays.binarySearch(page.getValue().ids, segment.extent());
+        final Extent before = page == null || at < 0 ? null : page.getValue().extents[at];
+        if (page == null || before == null || !segment.belongsTo(before)) {
+            return null;
+        }
+        if (segment.generation() >= before.generation()) {
+            page.getValue().extents[at] = null;
+            unconfirmed -= before.generation() > 0 ? 1 : 0;
+        }
+        return before;
+    }
+
+    private int markMissing(final long nowNs) {
+        final Map.Entry<Long, Expected> page = expected.firstEntry();
+        if (page == null) {
+            phase = Phase.DONE;
+            return 1;
+        }
+        final @Nullable Extent[] extents = page.getValue().extents;
+        while (marked < extents.length) {
+            final Extent before = extents[marked++];
+            if (before != null && before.generation() > 0) {
+                onMissing(before, nowNs);
+                return SAVE_WORK;
+            }
+        }
+        expected.pollFirstEntry();
+        marked = 0;
+        return SAVE_WORK;
+    }
+
+    private void onMissing(final Extent before, final long nowNs) {
+        try {
+            if (review.onMissing(chunk.id(), before, began, nowNs)) {
+                unconfirmed--;
+            }
+        } catch (final IOException notSaved) {
+            onNotSaved(before.id(), notSaved);
+        }
+    }
+
+    private void onNotSaved(final long extent, final IOException failure) {
+        calls.reportError("save extent " + extent, failure);
+        isComplete = false;
+    }
+}

@@ -1,0 +1,134 @@
+package io.stowage.client.keeper.internal.reconcile;
+
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.internal.basics.Extents;
+import io.stowage.client.keeper.internal.cleanup.OrphanCollector;
+import io.stowage.client.keeper.internal.cluster.Lease;
+import io.stowage.client.keeper.internal.guard.Action;
+import io.stowage.client.keeper.internal.guard.DeletionRules;
+import io.stowage.client.keeper.internal.listing.DiskSegment;
+import io.stowage.client.keeper.internal.listing.Listings;
+import io.stowage.client.keeper.internal.listing.SegmentGenerations;
+import io.stowage.client.keeper.internal.listing.Stray;
+import io.stowage.client.keeper.internal.repair.Repairs;
+import io.stowage.client.keeper.internal.safety.EvidenceCollector;
+import io.stowage.client.keeper.internal.safety.GuardedTable;
+import io.stowage.client.keeper.internal.table.TableAccess;
+import io.stowage.client.keeper.internal.trust.TableDoubts;
+import io.stowage.client.keeper.internal.writes.WriteGate;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Acts on what a {@link DiskComparison} finds about one segment. {@code began} is the sequence of its listing. */
+@SuppressWarnings("doclint:missing")
+public final class SegmentReview {
+    private final TableAccess table;
+    private final GuardedTable guardedTable;
+    private final EvidenceCollector evidence;
+    private final Listings listings;
+    private final SegmentGenerations generations;
+    private final TableDoubts doubts;
+    private final Lease lease;
+    private final WriteGate writes;
+    private final OrphanCollector orphans;
+    private final Repairs repairs;
+
+    public SegmentReview(
+            final TableAccess table,
+            final GuardedTable guardedTable,
+            final EvidenceCollector evidence,
+            final Listings listings,
+            final SegmentGenerations generations,
+            final TableDoubts doubts,
+            final Lease lease,
+            final WriteGate writes,
+            final OrphanCollector orphans,
+            final Repairs repairs) {
+        this.table = table;
+        this.guardedTable = guardedTable;
+        this.evidence = evidence;
+        this.listings = listings;
+        this.generations = generations;
+        this.doubts = doubts;
+        this.lease = lease;
+        this.writes = writes;
+        this.orphans = orphans;
+        this.repairs = repairs;
+    }
+
+    /**
+     * Handles a listed segment that the table does not have as current. It is reported if it may hold needed data, and
+     * otherwise queued for deletion unless the table has it as stale. Returns false if the table has it.
+     */
+    boolean onStray(
+            final int chunk,
+            final DiskSegment segment,
+            final @Nullable Extent extent,
+            final long began,
+            final long nowNs) {
+        final long id = segment.extent();
+        final Stray stray = listings.onFound(chunk, segment, extent, began, !lease.isStarted(), nowNs);
+        // At startup, the extent's other disks may not have been listed yet. A copy changes its destination.
+        final boolean canCompare = lease.isStarted() && !writes.isCopying(id);
+        if (extent != null && stray.isInPlaceOf(extent)) {
+            listings.setUnexplained(
+                    stray,
+                    canCompare
+                            && !writes.isWriting(id)
+                            && evidence.collect(extent).isNewer(evidence.describe(stray)));
+            return false;
+        }
+        doubts.onUnreferenced(stray, extent);
+        // Otherwise the guard judges the segment when its deletion is due.
+        final boolean canJudge = canCompare || extent == null || segment.chunk() != chunk;
+        final boolean isUnexplained = canJudge
+                && DeletionRules.reasonToKeep(evidence.collect(id, extent, List.of()), evidence.describe(stray))
+                        != null;
+        listings.setUnexplained(stray, isUnexplained);
+        if (!isUnexplained) {
+            orphans.add(segment.withoutGeneration(), nowNs);
+        }
+        return true;
+    }
+
+    /** Handles a listed segment that the table had as current both before and after the listing, with the right shard. */
+    void onCurrent(
+            final DiskSegment segment, final Extent before, final Extent extent, final long began, final long nowNs) {
+        if (segment.generation() < before.generation()) {
+            listings.onStray(segment.chunk(), segment, began);
+        } else if (before.generation() == extent.generation()) {
+            generations.onListed(extent, segment.chunk(), segment.generation(), nowNs);
+        }
+    }
+
+    void onWrongShard(final DiskSegment segment, final Extent extent, final long began, final long nowNs)
+            throws IOException {
+        repairs.review(extent.id(), nowNs);
+        try {
+            guardedTable.markStale(extent, segment.chunk(), Action.StaleMark.Cause.WRONG_SHARD);
+        } finally {
+            listings.onStray(segment.chunk(), segment, began);
+        }
+    }
+
+    /**
+     * Handles a segment that was expected, but is missing or outdated. Returns false if the table still has it as
+     * current, because the extent cannot spare it.
+     */
+    boolean onMissing(final int chunk, final Extent before, final long began, final long nowNs) throws IOException {
+        final Extent extent = table.extent(before.id());
+        if (extent == null
+                || !Extents.isCurrentOn(extent, chunk)
+                || extent.kind().tier() != before.kind().tier()) {
+            return true;
+        }
+        listings.onMissing(extent.id(), chunk, began);
+        doubts.onMissing(extent.id(), chunk);
+        final boolean isMarked = guardedTable.markStale(extent, chunk, Action.StaleMark.Cause.UNREADABLE);
+        if (isMarked) {
+            repairs.review(extent.id(), nowNs);
+        }
+        return isMarked;
+    }
+}

@@ -1,0 +1,120 @@
+package io.stowage.client.keeper.internal.reconcile;
+
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.internal.calls.CallDispatcher;
+import io.stowage.client.keeper.internal.calls.TableUnavailableException;
+import io.stowage.client.keeper.internal.guard.Action;
+import io.stowage.client.keeper.internal.guard.Evidence;
+import io.stowage.client.keeper.internal.guard.SegmentGuard;
+import io.stowage.client.keeper.internal.guard.TableRules;
+import io.stowage.client.keeper.internal.guard.Verdict.Permit;
+import io.stowage.client.keeper.internal.listing.SegmentGenerations;
+import io.stowage.client.keeper.internal.repair.Repairs;
+import io.stowage.client.keeper.internal.safety.EvidenceCollector;
+import io.stowage.client.keeper.internal.safety.GuardedTable;
+import io.stowage.client.keeper.internal.table.TableAccess;
+import io.stowage.client.keeper.internal.trust.TableDoubts;
+import io.stowage.client.keeper.internal.writes.WriteGate;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Ends the differences that {@link SegmentGenerations} has found. Replicas follow the highest generation, and shards the
+ * highest that enough of them share: the table gets that generation, and the other segments become stale. Without
+ * enough, everything is kept and reported.
+ */
+@SuppressWarnings("doclint:missing")
+public final class SiblingCheck {
+    private static final int CHECKS_PER_POLL = 256;
+
+    /** The cost of one durable save, in checks. */
+    private static final int SAVE_WORK = 16;
+
+    private final TableAccess table;
+    private final GuardedTable guardedTable;
+    private final EvidenceCollector evidence;
+    private final SegmentGenerations generations;
+    private final TableDoubts doubts;
+    private final WriteGate writes;
+    private final Repairs repairs;
+    private final CallDispatcher calls;
+
+    public SiblingCheck(
+            final TableAccess table,
+            final GuardedTable guardedTable,
+            final EvidenceCollector evidence,
+            final SegmentGenerations generations,
+            final TableDoubts doubts,
+            final WriteGate writes,
+            final Repairs repairs,
+            final CallDispatcher calls) {
+        this.table = table;
+        this.guardedTable = guardedTable;
+        this.evidence = evidence;
+        this.generations = generations;
+        this.doubts = doubts;
+        this.writes = writes;
+        this.repairs = repairs;
+        this.calls = calls;
+    }
+
+    public int poll(final long nowNs) {
+        int work = 0;
+        final List<Extent> raised = new ArrayList<>();
+        for (Long id; work < CHECKS_PER_POLL && (id = generations.nextDue(nowNs)) != null; work++) {
+            try {
+                final Extent extent = table.extent(id);
+                if (extent == null || generations.isSettled(extent)) {
+                    generations.forget(id);
+                } else if (!writes.isWriting(id) && !writes.isCopying(id) && generations.awaitConfirmation(extent)) {
+                    work += settle(extent, raised, nowNs);
+                }
+            } catch (final TableUnavailableException ignored) {
+                // It is already scheduled again.
+            } catch (final IOException notSaved) {
+                calls.reportThrottled("save extent " + id, notSaved);
+            }
+        }
+        table.saveGenerations(raised);
+        return work;
+    }
+
+    /** Saves the outcome, or adds it to {@code raised} if it can share a commit. Returns the cost. */
+    private int settle(final Extent extent, final List<Extent> raised, final long nowNs) throws IOException {
+        final Evidence known = evidence.collect(extent);
+        final List<Long> listed = TableRules.voters(known).stream()
+                .map(Evidence.Segment::generation)
+                .toList();
+        if (listed.stream().allMatch(each -> each == extent.generation())) {
+            onSettled(extent, nowNs);
+            return 0;
+        }
+        final long agreed =
+                SegmentGenerations.highestShared(listed, extent.kind().needed());
+        final boolean allAgree = listed.stream().distinct().count() == 1;
+        if (!(SegmentGuard.judge(known, new Action.Settlement(agreed)) instanceof Permit)) {
+            if (!allAgree) {
+                generations.onConflict(extent.id());
+            }
+            return 0;
+        }
+        if (allAgree) {
+            raised.add(extent.withGeneration(agreed));
+            return table.overridesSaveTogether() ? 0 : SAVE_WORK;
+        }
+        if (Collections.min(listed) < agreed) {
+            doubts.onBehind(extent.id(), agreed);
+        }
+        if (guardedTable.settle(extent, agreed)) {
+            onSettled(extent, nowNs);
+        }
+        return SAVE_WORK;
+    }
+
+    private void onSettled(final Extent extent, final long nowNs) {
+        generations.forget(extent.id());
+        repairs.review(extent.id(), nowNs);
+    }
+}

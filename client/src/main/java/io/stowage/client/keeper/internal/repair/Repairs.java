@@ -1,0 +1,338 @@
+package io.stowage.client.keeper.internal.repair;
+
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.JobState;
+import io.stowage.client.keeper.JobStatus;
+import io.stowage.client.keeper.Segment;
+import io.stowage.client.keeper.internal.basics.KeeperSettings;
+import io.stowage.client.keeper.internal.calls.TableUnavailableException;
+import io.stowage.client.keeper.internal.cluster.ChunkMap;
+import io.stowage.client.keeper.internal.copy.ChunkChoice;
+import io.stowage.client.keeper.internal.copy.JobLifecycle;
+import io.stowage.client.keeper.internal.listing.Listings;
+import io.stowage.client.keeper.internal.table.Policies;
+import io.stowage.client.keeper.internal.table.TableAccess;
+import io.stowage.client.keeper.internal.writes.WriteGate;
+import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.Reposition;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a request for a destination queued for each extent that needs a repair or a drain move, and passes the grants to
+ * {@link RepairCopier}. A job is planned again if its extent or chunks change, after its copy is saved, and, with a
+ * backoff, after a failure.
+ *
+ * <p>A job without a destination stays queued, and the extent's other segments are queued as well if they are stale or
+ * on draining chunks. Whichever is granted first runs; an extent has only one running copy at a time.
+ */
+@SuppressWarnings("doclint:missing")
+public final class Repairs {
+    private static final int REVIEWS_PER_POLL = 256;
+
+    private final RepairJobs jobs;
+    private final RepairPlanner planner;
+    private final RepairCopier copier;
+    private final RepairOutcomes outcomes;
+    private final RunningCopies running;
+    private final TableAccess table;
+    private final ChunkMap chunks;
+    private final ChunkChoice choice;
+    private final Policies policies;
+    private final Listings listings;
+    private final WriteGate writes;
+    private final KeeperSettings settings;
+    private final Queue<RepairJob> reserved = new ArrayDeque<>();
+    private final Queue<RepairJob> refused = new ArrayDeque<>();
+    private LongConsumer blockedListener = ignored -> {};
+    private long nowNs;
+
+    public Repairs(
+            final RepairJobs jobs,
+            final RepairPlanner planner,
+            final RepairCopier copier,
+            final RepairOutcomes outcomes,
+            final RunningCopies running,
+            final TableAccess table,
+            final ChunkMap chunks,
+            final ChunkChoice choice,
+            final Policies policies,
+            final Listings listings,
+            final WriteGate writes,
+            final KeeperSettings settings) {
+        this.jobs = jobs;
+        this.planner = planner;
+        this.copier = copier;
+        this.outcomes = outcomes;
+        this.running = running;
+        this.table = table;
+        this.chunks = chunks;
+        this.choice = choice;
+        this.policies = policies;
+        this.listings = listings;
+        this.writes = writes;
+        this.settings = settings;
+    }
+
+    /**
+     * Returns whether an extent has no running or queued copy, no running change of tier or space class and no save
+     * with an unknown outcome, and all its segments are up to date on live chunks that are not being drained.
+     */
+    public boolean isIdle(final Extent extent) {
+        return jobs.get(extent.id()) == null && !writes.isCopying(extent.id()) && RepairPlan.isIntact(extent, chunks);
+    }
+
+    /**
+     * Sets the listener that receives the id of each extent whose repair may {@link #blockedPlan lack a destination} in
+     * its tier.
+     */
+    public void setBlockedListener(final LongConsumer listener) {
+        blockedListener = listener;
+    }
+
+    /**
+     * Returns the plan of an extent's pending repair or drain move if it is up to date and
+     * {@link RepairJob#isBlocked persistently lacks a usable destination} in the extent's tier; otherwise null.
+     */
+    public @Nullable RepairPlan blockedPlan(final Extent extent) {
+        final RepairJob job = jobs.get(extent.id());
+        return job != null && job.isBlocked(nowNs) && planner.isUpToDate(job, extent) ? job.lastPlan() : null;
+    }
+
+    public boolean isRebuilding() {
+        return running.isRebuilding(nowNs);
+    }
+
+    /** Returns the extents in which a segment was recently overwritten although the others had no redundancy. */
+    public Set<Long> unprotected() {
+        return running.unprotected(nowNs);
+    }
+
+    /**
+     * Returns the extents whose segment copy is running, queued or waiting for a retry. A balance, spread or
+     * locality move counts only once it has started.
+     */
+    public Set<Long> extents() {
+        return jobs.extents();
+    }
+
+    /**
+     * Returns the number of extents whose repair or drain copy has failed at least five times in a row, by the
+     * destination chunk of the last failed attempt.
+     */
+    public Map<Integer, Long> failing() {
+        return jobs.failingByChunk();
+    }
+
+    /** Describes an extent's running copy, and the repair that it waits for. {@code extent} is null if it is not known. */
+    public List<JobStatus> status(final long id, final @Nullable Extent extent) {
+        final List<JobStatus> found = Stream.of(running.jobOf(id), jobs.get(id))
+                .filter(Objects::nonNull)
+                .distinct()
+                .map(RepairJob::status)
+                .toList();
+        if (!found.isEmpty() || extent == null) {
+            return found;
+        }
+        if (planner.repair(extent, new RepairHistory()) != null) {
+            return List.of(new JobStatus(JobStatus.Type.REPAIR, JobState.WAITING, JobLifecycle.AWAITS_TURN));
+        }
+        return extent.segments().stream()
+                .filter(Segment::isStale)
+                .map(segment -> new JobStatus(
+                        JobStatus.Type.REPAIR,
+                        JobState.WAITING,
+                        "the stale segment waits for chunk " + segment.chunk() + ", which is down or in maintenance"))
+                .toList();
+    }
+
+    /** Schedules a check of whether an extent needs a repair. Called when the extent or one of its chunks changes. */
+    public void review(final long extent, final long atNs) {
+        jobs.review(extent, atNs);
+    }
+
+    public void onChunkChanged(final int id) {
+        if (chunks.isLost(id)) {
+            running.onChunkLost(id);
+        }
+    }
+
+    /**
+     * Cancels the running copy with the given number, because the server is reclaiming its slots (concurrency permits).
+     */
+    public void cancel(final long number) {
+        running.onSlotsLost(number);
+    }
+
+    public void onGranted(final Reposition reposition) {
+        final RepairJob job = RepairJob.of(reposition);
+        job.onGranted(nowNs);
+        reserved.add(job);
+    }
+
+    public void onNoDestination(final Reposition reposition) {
+        refused.add(RepairJob.of(reposition));
+    }
+
+    public int poll(final ExtentProtocol protocol, final long timeNs) {
+        nowNs = timeNs;
+        copier.onPoll(nowNs);
+        running.releaseStalled(protocol, settings.maxCopies);
+        int work = beginReserved(protocol);
+        for (RepairJob job; (job = refused.poll()) != null; ) {
+            onRefused(protocol, job);
+        }
+        for (Long extent; work < REVIEWS_PER_POLL && (extent = jobs.nextReview(nowNs)) != null; work++) {
+            try {
+                if (writes.isCopying(extent)) {
+                    // The end of a copy or conversion causes another review.
+                    running.review(extent, table);
+                } else {
+                    plan(protocol, jobs.getOrCreate(extent));
+                }
+            } catch (final TableUnavailableException ignored) {
+                review(extent, nowNs + TableUnavailableException.RETRY_NS);
+            }
+        }
+        for (Long extent; work < 2 * REVIEWS_PER_POLL && (extent = jobs.nextBlocked(nowNs)) != null; work++) {
+            blockedListener.accept(extent);
+        }
+        return work;
+    }
+
+    private int beginReserved(final ExtentProtocol protocol) {
+        int work = 0;
+        for (int i = reserved.size(); i > 0; i--) {
+            final RepairJob job = reserved.remove();
+            try {
+                if (copier.begin(protocol, job)) {
+                    work++;
+                } else {
+                    reserved.add(job);
+                }
+            } catch (final TableUnavailableException ignored) {
+                outcomes.onGivenUp(
+                        protocol,
+                        job,
+                        TableUnavailableException.REASON,
+                        nowNs + TableUnavailableException.RETRY_NS,
+                        nowNs);
+            }
+        }
+        return work;
+    }
+
+    /** Brings the request of a job that is not copying up to date, or ends the job if nothing is left to do. */
+    private void plan(final ExtentProtocol protocol, final RepairJob job) {
+        RepairJobs.withdrawSiblings(protocol, job);
+        if (!job.siblings().isEmpty()) {
+            review(job.extent(), nowNs + RepairJobs.RECHECK_NS);
+            return;
+        }
+        final RepairHistory history = job.history();
+        final boolean isBackingOff = history.isBackingOff(nowNs);
+        if (isBackingOff) {
+            review(job.extent(), history.backoffEndNs());
+        }
+        history.expireAvoidance(nowNs);
+        if (history.avoidedChunk() != 0) {
+            review(job.extent(), history.avoidanceEndNs());
+        }
+        final Extent extent = table.extent(job.extent());
+        final RepairPlan plan = extent == null ? null : planner.repair(extent, history);
+        if (job.state() != JobState.WAITING) {
+            if (job.plan().equals(plan) && isBackingOff == (job.state() == JobState.BACKING_OFF)) {
+                return;
+            }
+            if (!protocol.repositions().remove(job.reposition())) {
+                // The request has already been sent and cannot be withdrawn.
+                review(job.extent(), nowNs + RepairJobs.RECHECK_NS);
+                return;
+            }
+        }
+        if (extent == null || plan == null) {
+            jobs.remove(job, "nothing can be repaired now");
+        } else {
+            request(protocol, job, extent, plan, isBackingOff);
+        }
+    }
+
+    private void request(
+            final ExtentProtocol protocol,
+            final RepairJob job,
+            final Extent extent,
+            final RepairPlan plan,
+            final boolean isBackingOff) {
+        final RepairPlan last = job.lastPlan();
+        if (last != null && (last.chunk() != plan.chunk() || !last.sources().equals(plan.sources()))) {
+            // Earlier listings may predate the fault that changed the plan.
+            job.requireListingsAfter(listings.sequence());
+        }
+        final Reposition request = job.onPlanned(
+                        plan, policies.policyOrNone(extent), choice.sources(extent), isBackingOff)
+                .failsRepeatedly(
+                        job.history().failsRepeatedly() || job.history().isOvertaken());
+        if (isBackingOff) {
+            protocol.repositions().postpone(request);
+        } else {
+            protocol.repositions().add(request);
+        }
+    }
+
+    private void onRefused(final ExtentProtocol protocol, final RepairJob job) {
+        jobs.reviewBlocked(job.extent(), job.history().onRefused(nowNs));
+        if (writes.isCopying(job.extent())) {
+            // During a rebuild in the other tier, they would be reported as waiting for space.
+            RepairJobs.withdrawSiblings(protocol, job.owner());
+            return;
+        }
+        try {
+            final Extent extent = table.extent(job.extent());
+            if (extent != null && jobs.isRegistered(job)) {
+                reconsider(job, extent);
+                queueSiblings(protocol, job, extent);
+            }
+        } catch (final TableUnavailableException ignored) {
+            // The request will be repeated, and its next refusal leads here again.
+        }
+    }
+
+    /** Plans a job without a destination again if fewer chunks need to be excluded. */
+    private void reconsider(final RepairJob job, final Extent extent) {
+        final int avoided = job.history().avoidedChunk();
+        // If another chunk is avoided, a destination exists, and the copies to it may have failed because of their
+        // source.
+        final boolean avoidsOtherChunk = avoided != 0 && extent.indexOf(avoided) < 0;
+        if (!avoidsOtherChunk && !choice.keptChunks(extent, false).isEmpty()) {
+            job.history().allowLastResort();
+        }
+        if (!planner.isUpToDate(job, extent)) {
+            review(job.extent(), nowNs);
+        }
+    }
+
+    private void queueSiblings(final ExtentProtocol protocol, final RepairJob job, final Extent extent) {
+        if (!job.siblings().isEmpty()) {
+            return;
+        }
+        final List<RepairPlan> plans = extent.segments().stream()
+                .map(segment -> planner.siblingCopy(job, extent, segment.chunk()))
+                .filter(Objects::nonNull)
+                .toList();
+        for (int i = 0; i < plans.size(); i++) {
+            // The order rotates, so that a segment whose copies keep failing does not block the others.
+            final RepairPlan plan = plans.get((i + job.history().siblingFailures()) % plans.size());
+            final RepairJob sibling = job.newSibling();
+            job.siblings().add(sibling);
+            protocol.repositions()
+                    .add(sibling.onPlanned(plan, policies.policyOrNone(extent), choice.sources(extent), false));
+        }
+    }
+}

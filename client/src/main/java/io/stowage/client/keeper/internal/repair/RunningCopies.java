@@ -1,0 +1,146 @@
+package io.stowage.client.keeper.internal.repair;
+
+import io.stowage.client.keeper.Copy;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.JobState;
+import io.stowage.client.keeper.internal.basics.Extents;
+import io.stowage.client.keeper.internal.table.TableAccess;
+import io.stowage.client.keeper.internal.writes.CopyProgress;
+import io.stowage.client.space.ExtentProtocol;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the segment copies in progress. Cancels a copy that can no longer succeed, and cancels a move that would delay
+ * a repair of its extent.
+ */
+@SuppressWarnings("doclint:missing")
+public final class RunningCopies {
+    /**
+     * How long rebuilding still counts as active after a rebuild ends. This bridges the gap until the next one is
+     * granted.
+     */
+    private static final long REBUILD_GAP_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long an overwrite without redundancy is reported, so that a short one is seen. */
+    private static final long UNPROTECTED_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /**
+     * A segment copy in progress.
+     *
+     *
+     * @param isRebuild whether it is a rebuild on another chunk, for which non-urgent moves between tiers wait; false
+     *     for one that keeps failing.
+     */
+    private record Running(RepairJob job, boolean isRebuild) {
+        Copy copy() {
+            return job.attempt().copy();
+        }
+
+        CopyProgress progress() {
+            return job.attempt().progress();
+        }
+
+        boolean isMove() {
+            return job.plan().isMove();
+        }
+    }
+
+    private final Map<Long, Running> byExtent = new HashMap<>();
+
+    /** When the latest copy began that overwrote a segment although the extent had no redundancy, by extent. */
+    private final Map<Long, Long> unprotected = new LinkedHashMap<>();
+
+    private @Nullable Long rebuiltAtNs;
+
+    void add(final RepairJob job) {
+        final boolean isRebuild = job.plan().action() == RepairPlan.Action.REBUILD
+                && !job.history().failsRepeatedly();
+        byExtent.put(job.extent(), new Running(job, isRebuild));
+    }
+
+    @Nullable
+    RepairJob jobOf(final long extent) {
+        final Running running = byExtent.get(extent);
+        return running == null ? null : running.job;
+    }
+
+    void onUnprotected(final long extent, final long nowNs) {
+        unprotected.put(extent, nowNs);
+    }
+
+    Set<Long> unprotected(final long nowNs) {
+        unprotected
+                .entrySet()
+                .removeIf(each -> nowNs - each.getValue() >= UNPROTECTED_NS && !byExtent.containsKey(each.getKey()));
+        return unprotected.keySet();
+    }
+
+    /**
+     * Keeps copies that hang from delaying other extents: they do not count towards {@code maxCopies}, and cancelled ones
+     * also lose their space and slots. Their own extents stay blocked, because the calls may still write.
+     */
+    void releaseStalled(final ExtentProtocol protocol, final int maxCopies) {
+        long limit = maxCopies;
+        for (final Running each : byExtent.values()) {
+            final RepairJob job = each.job;
+            final boolean awaitsCall = job.state() == JobState.COPYING || job.state() == JobState.VERIFYING;
+            if (awaitsCall && each.progress().isAbandoned()) {
+                job.onAbandoned();
+                protocol.endReposition(job.reposition(), false);
+            }
+            limit += job.state() != JobState.ABANDONED && each.progress().isStalled() ? 1 : 0;
+        }
+        protocol.repositions().maxRunning((int) Math.min(limit, Integer.MAX_VALUE));
+    }
+
+    void remove(final long extent, final long nowNs) {
+        if (Objects.requireNonNull(byExtent.remove(extent)).isRebuild) {
+            rebuiltAtNs = nowNs;
+        }
+    }
+
+    boolean isRebuilding(final long nowNs) {
+        return byExtent.values().stream()
+                        .anyMatch(each -> each.isRebuild && !each.progress().isStalled())
+                || (rebuiltAtNs != null && nowNs - rebuiltAtNs < REBUILD_GAP_NS);
+    }
+
+    void onSlotsLost(final long number) {
+        cancelIf(each -> each.job.reposition().number() == number);
+    }
+
+    void onChunkLost(final int chunk) {
+        cancelIf(each -> each.copy().destination().id() == chunk
+                || each.copy().sources().stream().anyMatch(source -> source.id() == chunk)
+                || (each.isMove() && Extents.isCurrentOn(each.copy().extent(), chunk)));
+    }
+
+    /**
+     * Cancels an extent's running copy if the extent was deleted. Also cancels a move, but not a rebuild, if the
+     * extent's segments have changed since it began, for example by becoming stale.
+     */
+    void review(final long id, final TableAccess table) {
+        final Running running = byExtent.get(id);
+        if (running != null) {
+            final Extent extent = table.extent(id);
+            if (extent == null
+                    || (running.isMove()
+                            && !extent.segments().equals(running.copy().extent().segments()))) {
+                running.progress().cancel();
+            }
+        }
+    }
+
+    private void cancelIf(final Predicate<Running> isObsolete) {
+        byExtent.values().stream()
+                .filter(isObsolete)
+                .forEach(each -> each.progress().cancel());
+    }
+}

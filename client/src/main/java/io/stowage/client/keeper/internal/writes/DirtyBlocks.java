@@ -1,0 +1,94 @@
+package io.stowage.client.keeper.internal.writes;
+
+import java.util.BitSet;
+
+/**
+ * Tracks which blocks of an extent remain to be copied, and when writes must wait. Writes may dirty only one block for
+ * every two that are copied, so the remainder shrinks however busy the extent is.
+ */
+final class DirtyBlocks {
+    private static final int MAX_IN_FLIGHT = 4;
+
+    /** With this many blocks left, writes wait until the copy ends. */
+    private static final int FINAL_BLOCKS = 2;
+
+    private static final int CREDITS_PER_DIRTIED_BLOCK = 2;
+
+    private final long extentBytes;
+    private final int blockBytes;
+    private final BitSet dirty = new BitSet();
+    private final BitSet inFlight = new BitSet();
+
+    /** The number of blocks that are dirty, in flight or both. */
+    private int remaining;
+
+    private int inFlightCount;
+    private int cursor;
+    private long credits = CREDITS_PER_DIRTIED_BLOCK * MAX_IN_FLIGHT;
+    private boolean isFinal;
+
+    DirtyBlocks(final long extentBytes, final int blockBytes) {
+        if (blockBytes < 1 || Math.ceilDiv(extentBytes, blockBytes) >= Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    "cannot copy " + extentBytes + " bytes in blocks of " + blockBytes + " bytes");
+        }
+        this.extentBytes = extentBytes;
+        this.blockBytes = blockBytes;
+        remaining = (int) Math.ceilDiv(extentBytes, blockBytes);
+        dirty.set(0, remaining);
+    }
+
+    boolean admitsWrites() {
+        return !isFinal && credits >= 0;
+    }
+
+    boolean isClean() {
+        return remaining == 0;
+    }
+
+    void onWritten(final long offset, final long length) {
+        final long end = length == 0 ? 0 : Math.ceilDiv(offset + length, blockBytes);
+        for (int block = (int) (offset / blockBytes); block < end; block++) {
+            if (!dirty.get(block)) {
+                dirty.set(block);
+                remaining += inFlight.get(block) ? 0 : 1;
+                credits -= CREDITS_PER_DIRTIED_BLOCK;
+            }
+        }
+    }
+
+    /**
+     * Takes the next block to copy, or returns -1 if none can start. A block is never in flight twice, because the older
+     * data could arrive last.
+     */
+    int take() {
+        if (inFlightCount == Math.min(MAX_IN_FLIGHT, remaining)) {
+            return -1;
+        }
+        int block;
+        do {
+            block = dirty.nextSetBit(cursor);
+            cursor = block + 1;
+        } while (block < 0 || inFlight.get(block));
+        dirty.clear(block);
+        inFlight.set(block);
+        inFlightCount++;
+        return block;
+    }
+
+    void onCopied(final int block) {
+        inFlight.clear(block);
+        inFlightCount--;
+        remaining -= dirty.get(block) ? 0 : 1;
+        credits++;
+        isFinal |= remaining <= FINAL_BLOCKS;
+    }
+
+    long offset(final int block) {
+        return (long) block * blockBytes;
+    }
+
+    int length(final int block) {
+        return (int) Math.min(blockBytes, extentBytes - offset(block));
+    }
+}
