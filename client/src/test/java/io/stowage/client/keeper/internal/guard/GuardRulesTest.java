@@ -407,6 +407,14 @@ class GuardRulesTest {
     }
 
     @Test
+    void shouldNotKeepAnEmptySegmentFromBeingChosenAsADestination() {
+        final Evidence evidence = shards().stale(3, 0).evidence();
+
+        assertThat(OverwriteRules.reasonToKeep(evidence, evidence.strays().getFirst(), false))
+                .isNull();
+    }
+
+    @Test
     void shouldSpareOnlyASegmentThatIsWorthlessOrRedundant() {
         assertThat(TableRules.canSpare(replicas().evidence(), 1)).isTrue();
         assertThat(TableRules.canSpare(replicas().unconfirmed(2).evidence(), 1)).isFalse();
