@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the journal files from one opening of the journal to its close. They form a Chronicle Queue, which calls a
- * file a cycle and a record an excerpt; each record holds one batch. The work is split over three threads, so that the
+ * file a cycle and a record an excerpt; each record holds one batch. The work is split over four threads, so that the
  * caller's thread never allocates:
  *
  * <pre>
@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *                          preallocates disk blocks; finishes a file   BlockAllocation            waits
  *                          maps the next block of the file             BlockPremapper             continues
  *  stowage-journal-pages   pre-faults the pages ahead of the writer    PageToucher                continues
+ *  ...-writeback           starts to write completed pages to disk     Writeback                  continues
  * </pre>
  *
  * <p>The steps of a {@link #commit} depend on the {@link SyncLevel}:
@@ -81,12 +82,13 @@ final class CycleWriter implements AutoCloseable {
     private final ErrorHandler errorHandler;
     private final FileExcerpts fileExcerpts = new FileExcerpts();
     private final boolean isForced;
-    /** Gives the kernel paging advice for the mapped file. Null, like {@code toucher}, if every commit is flushed. */
+    /** Gives the kernel paging advice for the mapped file. Null, like the next two, if every commit is flushed. */
     private final @Nullable PageAdvice advice;
 
     private final @Nullable PageToucher toucher;
+    private final @Nullable Writeback writeback;
 
-    private final JournalWorker worker = new JournalWorker();
+    private final JournalWorker worker = new JournalWorker("stowage-journal-helper");
     private final BlockPremapper blocks;
     private final JournalWorker.Job beginCycle = this::beginCycle;
     private final JournalWorker.Job endCycle = this::endCycle;
@@ -96,6 +98,7 @@ final class CycleWriter implements AutoCloseable {
     private @Nullable FileChannel channel;
 
     private @Nullable MappedBlock block;
+    private @Nullable Path currentPath;
     private int cycle;
     private boolean isCycleNew;
     private boolean canAllocate;
@@ -132,6 +135,7 @@ final class CycleWriter implements AutoCloseable {
         this.isForced = advice == null;
         this.advice = advice;
         this.toucher = advice == null ? null : new PageToucher(advice.pieceLength());
+        this.writeback = advice == null ? null : new Writeback(Writeback::startInKernel);
         this.force = force;
         this.blocks = new BlockPremapper(worker, blockBytes, this::advise);
         this.queue = SingleChronicleQueueBuilder.binary(runDirectory)
@@ -240,6 +244,13 @@ final class CycleWriter implements AutoCloseable {
         return canAllocate ? reservedEnd : 0;
     }
 
+    /** Starts to write the completed part of the current file to the disk, without waiting. */
+    void writeBack() {
+        if (writeback != null && currentPath != null) {
+            writeback.onWritten(currentPath, offset);
+        }
+    }
+
     /** Flushes the current journal file, and its directory if the file is new. */
     void forceFile() throws IOException {
         worker.await(forceFile);
@@ -315,6 +326,9 @@ final class CycleWriter implements AutoCloseable {
         if (toucher != null) {
             toucher.close();
         }
+        if (writeback != null) {
+            writeback.close();
+        }
         worker.close();
         blocks.release();
     }
@@ -345,6 +359,7 @@ final class CycleWriter implements AutoCloseable {
         isCycleNew = true;
         final FileChannel file = FileChannel.open(path(), StandardOpenOption.WRITE);
         file.position(); // a channel allocates on first use: do that here, not on the writer thread
+        currentPath = path();
         channel = file;
     }
 

@@ -150,6 +150,16 @@ public final class JournalAppender implements AutoCloseable {
         }
     }
 
+    /**
+     * Lets the kernel begin to write the committed batches to the disk, so that a later flush is short. Call it after each
+     * commit if others wait for the same disk. It makes nothing durable, and does not block.
+     */
+    public void writeBack() {
+        if (!closed && failure == null) {
+            writer.writeBack();
+        }
+    }
+
     /** Discards the open batch, if any. */
     public void abort() {
         isBatchOpen = false;

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * time. Only the writer thread may call its methods, which do not allocate.
  */
 final class JournalWorker implements AutoCloseable {
-    private static final String THREAD_NAME = "stowage-journal-helper";
-
     /** A task for the worker. Create each one once and reuse it, to avoid allocation. */
     interface Job {
         void run() throws IOException;
@@ -25,8 +23,8 @@ final class JournalWorker implements AutoCloseable {
     /** The last job's exception, made visible by the volatile write to {@link #job}. */
     private @Nullable Throwable failure;
 
-    JournalWorker() {
-        thread = Thread.ofPlatform().daemon().name(THREAD_NAME).start(this::run);
+    JournalWorker(final String threadName) {
+        thread = Thread.ofPlatform().daemon().name(threadName).start(this::run);
     }
 
     /** Returns whether a job is running. */

@@ -271,6 +271,7 @@ public final class MemberJournal implements AutoCloseable {
         isBatchOpen = false;
         try {
             target.commit();
+            target.writeBack();
         } catch (final JournalFailedException e) {
             suspend(e);
         }
