@@ -138,7 +138,7 @@ final class FrameServer {
         }
         wasLeading = isLeading;
         if (isLeading) {
-            standbys.announce();
+            standbys.announce(timeNs);
         }
         work += chunks == null ? 0 : chunks.poll();
         isAwaiting = false;
@@ -174,9 +174,9 @@ final class FrameServer {
         List.copyOf(all).forEach(FrameConnection::tick);
     }
 
-    /** Returns whether a connection has frames to retry. */
+    /** Returns whether a connection has frames to retry, or an announcement is still to be sent. */
     boolean hasRetries() {
-        return !scheduled.isEmpty() || (relay != null && relay.hasWaiting());
+        return !scheduled.isEmpty() || (relay != null && relay.hasWaiting()) || (wasLeading && !standbys.isEmpty());
     }
 
     /** Wakes the threads that take the requests received so far. */

@@ -156,6 +156,24 @@ class StandbyConnectionsTest {
         }
     }
 
+    @Test
+    void shouldAnnounceToChunksAfterTheOtherClients() throws IOException {
+        try (ScriptedMember member =
+                        new ScriptedMember(1, certificate, ctx -> ctx.sessions().secrets(SECRETS));
+                RawTlsClient chunk = new RawTlsClient(anonymous.read(), member.listener.port());
+                RawTlsClient manager = new RawTlsClient(anonymous.read(), member.listener.port())) {
+            chunk.standBy(CLUSTER, Role.CHUNK, SECRET);
+            final long beforeElectionNs = System.nanoTime();
+            manager.standBy(CLUSTER, Role.EXTENT_MANAGER, Objects.requireNonNull(SECRETS.of(Role.EXTENT_MANAGER)));
+
+            member.isLeading = true;
+
+            assertThat(manager.nextEvent().detail()).isEqualTo("leader");
+            assertThat(chunk.nextEvent().detail()).isEqualTo("leader");
+            assertThat(System.nanoTime() - beforeElectionNs).isGreaterThanOrEqualTo(StandbyStreams.CHUNK_DELAY_NS);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"NAME=client", "SHARED="})
     void shouldCloseAndRefuseARevokedClient(final String revocation, @TempDir final Path directory) throws IOException {
