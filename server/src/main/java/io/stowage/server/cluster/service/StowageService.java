@@ -2,56 +2,31 @@ package io.stowage.server.cluster.service;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
-import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.RecoveryState;
-import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
-import io.stowage.codecs.ChunkFramesDecoder;
-import io.stowage.codecs.ConnectRequestDecoder;
-import io.stowage.codecs.MemberListQueryDecoder;
-import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.RaiseMembersDecoder;
-import io.stowage.codecs.Reason;
-import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.codecs.SessionCloseDecoder;
-import io.stowage.codecs.SessionKeepAliveDecoder;
-import io.stowage.codecs.SetMemberListDecoder;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
-import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.state.FeatureLevel;
-import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.ServerException;
-import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.aeron.LogPageReclaimer;
 import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.cluster.agreement.MemberLimits;
-import io.stowage.server.cluster.datagram.ChunkEntries;
 import io.stowage.server.cluster.datagram.ChunkFeed;
 import io.stowage.server.cluster.datagram.MemberDatagramListener;
-import io.stowage.server.cluster.members.MemberMoves;
-import io.stowage.server.cluster.session.ClusterHandshake;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.cluster.session.EngineSessionIds;
-import io.stowage.server.cluster.session.InitialRules;
 import io.stowage.server.cluster.session.Principal;
-import io.stowage.server.events.EventRecorder;
 import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.host.MachineSetup;
-import io.stowage.server.host.NewChunkIds;
-import io.stowage.server.ingress.RequestValidator;
 import io.stowage.server.lifecycle.Wakeups;
-import io.stowage.server.relay.BatchLayout;
-import io.stowage.server.session.Authorisation;
 import io.stowage.server.session.SessionEventFrame;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.util.Objects;
@@ -59,7 +34,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -85,37 +59,27 @@ public final class StowageService implements ClusteredService {
     private final ClusterMemberContext ctx;
     private final Engine engine;
     private final MemberLimits limits;
-    private final EventRecorder recorder;
     private final MemberJournal journal;
     private final MemberDisk disk;
     private final FeatureLevelUpgrade upgrade;
     private final MemberHost host;
     private final MemberFailure failure;
     private final MemberProgress progress;
-    private final LoopMeter meter;
     private final LogPageReclaimer logPages;
     private final ClusterSessions sessions = new ClusterSessions();
-    private final HostEntryFrames hostFrames = new HostEntryFrames();
-    private final RequestValidator validator;
-    private final ChunkEntries chunkEntries;
     private final BatchEntries batches;
-    private final MemberAudit audit;
     private final TermLogger termLogger;
-    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
-    private final RaiseMembersDecoder raise = new RaiseMembersDecoder();
     private @Nullable Cluster cluster;
     private @Nullable ClusterReplies replies;
-    private @Nullable ClusterHandshake handshake;
+    private @Nullable EntryApplier entries;
+    private @Nullable ClusterRules rules;
+    private @Nullable MemberRequests requests;
     private @Nullable MemberCoordinator coordinator;
     private @Nullable MemberCounters counters;
     private @Nullable ChunkFeed chunkFeed;
     private boolean isBusy;
 
-    private long appliedAtNs = System.nanoTime();
-    private long workedAtNs = appliedAtNs;
-    private long droppedCount;
-    private long refusedCount;
-    private long queryCount;
+    private long workedAtNs = System.nanoTime();
 
     public StowageService(
             final ClusterMemberContext ctx,
@@ -126,7 +90,6 @@ public final class StowageService implements ClusteredService {
         this.ctx = ctx;
         this.engine = engine;
         this.limits = limits;
-        this.recorder = new EventRecorder(engine, host.status().events());
         this.journal = journal;
         this.disk = new MemberDisk(ctx, engine);
         this.upgrade = new FeatureLevelUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
@@ -136,20 +99,11 @@ public final class StowageService implements ClusteredService {
         this.progress = host.progress();
         this.logPages = new LogPageReclaimer(
                 () -> host.statuses().appliedByAll(ctx.members().size(), System.nanoTime()));
-        this.meter = new LoopMeter(SystemNanoClock.INSTANCE, host.status().batchTimes());
-        final UUID clusterId = ctx.clusterId();
-        this.validator = new RequestValidator(
-                        Authorisation.ofMember(ctx.sessions().operatorMayActForOthers()),
-                        clusterId.getMostSignificantBits(),
-                        clusterId.getLeastSignificantBits(),
-                        ctx.maxCommandBytes())
-                .atLevel(engine::level);
-        this.audit = new MemberAudit(engine, this::apply);
-        this.chunkEntries = new ChunkEntries(validator, this::apply);
         this.batches = new BatchEntries(
                 sessions,
                 session -> replies().add(session),
-                this::onRequest,
+                (session, timestamp, buffer, offset, length) ->
+                        requests().onRequest(session, timestamp, buffer, offset, length),
                 (session, timestamp) -> close(session, timestamp, CloseReason.CLIENT_ACTION));
     }
 
@@ -177,12 +131,15 @@ public final class StowageService implements ClusteredService {
                     ? null
                     : new ChunkFeed(ctx, host.names(), listener, started.aeron(), engine, sessions, begun);
             coordinator = new MemberCoordinator(ctx, host, engine, limits, sessions, begun, chunkFeed);
+            entries = new EntryApplier(engine, started, journal, begun, coordinator, host);
+            rules = new ClusterRules(ctx, host, engine, limits, upgrade, termLogger, started, begun, entries);
+            requests = new MemberRequests(engine, rules, entries, begun, coordinator, chunkFeed);
             if (snapshotImage != null) {
                 load(snapshotImage);
                 termLogger.onSnapshot(termOfSnapshot(started));
             }
             if (engine.isStarted()) {
-                refreshLimits();
+                rules().refreshLimits();
             }
             final boolean isFirstState = snapshotImage == null && engine.isStarted();
             if (isFirstState) {
@@ -200,9 +157,12 @@ public final class StowageService implements ClusteredService {
             coordinator().begin();
             if (isFirstState) {
                 // Close the former server's sessions, so that the cluster's session IDs are not confused with them.
-                apply(engine.timestampMs(), hostFrames.sessionClosed(HostEntryFrames.ALL_SESSIONS));
+                entries()
+                        .applyOwn(
+                                engine.timestampMs(),
+                                entries().hostFrames().sessionClosed(HostEntryFrames.ALL_SESSIONS));
                 if (ctx.isFirstStateCopy()) {
-                    raiseChunkIds();
+                    rules().raiseChunkIds();
                 }
             }
             progress.logPosition(started.logPosition());
@@ -227,9 +187,10 @@ public final class StowageService implements ClusteredService {
                                 + "' in an empty directory to fetch it");
             }
             if (!engine.isStarted()) {
-                startCluster(principal, timestamp);
+                rules().startCluster(principal, timestamp);
+                scheduleTick(timestamp + ctx.tickIntervalMs());
             }
-            followLeader(principal);
+            rules().followLeader(principal);
             final ClusterSession session = new ClusterSession(client, principal);
             if (session.role() == Role.EXTENT_MANAGER && sessions.lastAssignedId() != 0) {
                 session.engineId(sessions.assignId());
@@ -255,11 +216,11 @@ public final class StowageService implements ClusteredService {
             final ClusterSession session = client == null ? null : sessions.byId(client.id());
             replies().timestampMs(timestamp);
             if (session != null) {
-                onFrame(session, timestamp, buffer, offset, length);
+                requests().onFrame(session, timestamp, buffer, offset, length);
             } else if (engine.level() >= FeatureLevel.V0_7 && BatchEntries.isBatch(buffer, offset)) {
                 onBatch(timestamp, buffer, offset, length);
             } else {
-                droppedCount++;
+                requests().onUnusableEntry();
             }
             replies().closeMarkedSessions();
             logPages.onEntry(timestamp, buffer, header);
@@ -276,7 +237,7 @@ public final class StowageService implements ClusteredService {
         try {
             if (correlationId == TICK_TIMER) {
                 replies().timestampMs(timestamp);
-                apply(timestamp, hostFrames.tick(engine.commands()));
+                entries().applyOwn(timestamp, entries().hostFrames().tick(engine.commands()));
                 scheduleTick(timestamp + ctx.tickIntervalMs());
                 closeRefusedSessions(timestamp);
                 replies().closeMarkedSessions();
@@ -421,268 +382,26 @@ public final class StowageService implements ClusteredService {
     }
 
     private void close(final ClusterSession session, final long timestamp, final CloseReason reason) {
-        apply(timestamp, hostFrames.sessionClosed(EngineSessionIds.ofStream(session, engine.level())));
+        entries()
+                .applyOwn(
+                        timestamp,
+                        entries().hostFrames().sessionClosed(EngineSessionIds.ofStream(session, engine.level())));
         replies().onClosed(session, reason);
         sessions.remove(session);
     }
 
     private void onBatch(final long timestamp, final DirectBuffer buffer, final int offset, final int length) {
         final int records = batches.apply(timestamp, buffer, offset, length);
-        droppedCount += records == 0 ? 1 : 0;
+        if (records == 0) {
+            requests().onUnusableEntry();
+        }
         progress.snapshotCost.onBatch(records, length);
         host.relay().onApplied(records);
+        final long appliedAtNs = entries().appliedAtNs();
         if (appliedAtNs - workedAtNs >= BACKGROUND_INTERVAL_NS) {
             backgroundWork(appliedAtNs);
             replies().wakeReceivers(ctx.media().wakeups());
         }
-    }
-
-    private void onFrame(
-            final ClusterSession session,
-            final long timestamp,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        switch (Engine.templateId(buffer, offset, length)) {
-            case ConnectRequestDecoder.TEMPLATE_ID -> {
-                if (!handshake().onConnect(session, timestamp, engine.position(), buffer, offset, length)) {
-                    droppedCount++;
-                }
-            }
-            // Aeron Cluster has keepalives of its own, which are not in the log.
-            case SessionKeepAliveDecoder.TEMPLATE_ID -> {}
-            case SessionCloseDecoder.TEMPLATE_ID -> replies().endLater(session);
-            default -> onRequest(session, timestamp, buffer, offset, length);
-        }
-    }
-
-    private void onRequest(
-            final ClusterSession session,
-            final long timestamp,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        switch (validator.check(session, buffer, offset, length)) {
-            case DROP -> droppedCount++;
-            case REFUSE -> {
-                audit.onRefusal(session, timestamp, validator.result(), validator.reason(), buffer, offset, length);
-                refuse(session, validator.result(), validator.reason(), validator.expected(), validator.found());
-            }
-            case COMMAND -> {
-                if (session.isOpen()) {
-                    onCommand(session, timestamp, buffer, offset, length);
-                } else {
-                    refuse(session, ResultCode.NOT_READY, Reason.NONE, 0, 0);
-                }
-            }
-            case QUERY -> {
-                if (!session.isOpen()) {
-                    refuse(session, ResultCode.NOT_READY, Reason.NONE, 0, 0);
-                } else if (replies().isLeading()) {
-                    queryCount++;
-                    onQuery(session, buffer, offset, length);
-                }
-            }
-        }
-        if (chunkFeed != null) {
-            chunkFeed.workIfOverdue(appliedAtNs);
-        }
-    }
-
-    private void onQuery(final ClusterSession session, final DirectBuffer buffer, final int offset, final int length) {
-        if (Engine.templateId(buffer, offset, length) == MemberListQueryDecoder.TEMPLATE_ID) {
-            coordinator().moves().answer(session.id(), validator.correlationId());
-        } else {
-            engine.onQuery(session.id(), buffer, offset, length, replies());
-        }
-    }
-
-    private void onCommand(
-            final ClusterSession session,
-            final long timestamp,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        final int templateId = Engine.templateId(buffer, offset, length);
-        audit.beforeCommand(session, timestamp, buffer, offset, length);
-        if (coordinator().handles(templateId)) {
-            coordinator().onMessage(session, templateId, buffer, offset);
-        } else if (templateId == SetMemberListDecoder.TEMPLATE_ID) {
-            onMemberList(session, timestamp, buffer, offset, length);
-        } else if (templateId == RaiseMembersDecoder.TEMPLATE_ID) {
-            onRaise(session, timestamp, buffer, offset);
-        } else if (templateId == ChunkFramesDecoder.TEMPLATE_ID) {
-            if (!chunkEntries.take(timestamp, buffer, offset, length)) {
-                droppedCount++;
-            }
-        } else {
-            apply(timestamp, EngineSessionIds.ofStream(session, engine.level()), buffer, offset, length);
-        }
-    }
-
-    /**
-     * Raises the feature level or the limits as a {@code RaiseMembers} message requests, or refuses a truncated one. It
-     * is sent once all members accept the change, and each member applies it.
-     */
-    private void onRaise(
-            final ClusterSession session, final long timestamp, final DirectBuffer buffer, final int offset) {
-        raise.wrapAndApplyHeader(buffer, offset, messageHeader);
-        if (messageHeader.blockLength() < RaiseMembersDecoder.limitsEncodingOffset()) {
-            refuse(
-                    session,
-                    ResultCode.MALFORMED,
-                    Reason.TRUNCATED,
-                    RaiseMembersDecoder.limitsEncodingOffset(),
-                    messageHeader.blockLength());
-            return;
-        }
-        final int level = raise.level();
-        final LoggedLimits proposed =
-                level < FeatureLevel.V0_6 ? null : LoggedLimits.decode(raise.limits(), raise.limit());
-        raise(level, (int) raise.release(), proposed != null ? limits.accept(proposed) : limits.inEffect(), timestamp);
-        coordinator().proposeRaise();
-
-        if (replies().isLeading()) {
-            replies().accept(session, validator.correlationId(), engine.position());
-        }
-    }
-
-    /** Creates the cluster's state from its first session, and so before any command. */
-    private void startCluster(final Principal first, final long timestamp) {
-        final InitialRules initial = first.initialRules();
-        apply(timestamp, hostFrames.clusterStart(first.clusterHigh(), first.clusterLow(), first.seed()));
-        if (initial == null) {
-            refreshLimits();
-        } else {
-            // A later release's level stops this member at the leader's message below, which names that release.
-            final int level = Math.min(initial.level(), FeatureLevel.NEWEST);
-            raise(level, FeatureLevel.release(level), initial.limits(), timestamp);
-            if (replies().isLeading()) {
-                // An earlier release that joins late ignores the session's level, but stops at this message.
-                host.hashPublisher().raiseLevel(engine.level(), initial.limits());
-            }
-        }
-        scheduleTick(timestamp + ctx.tickIntervalMs());
-    }
-
-    private void raise(final int level, final int release, final LoggedLimits next, final long timestamp) {
-        if (upgrade.raise(level, release, raiseEntry(timestamp, next))) {
-            termLogger.onFeatureLevel(level);
-        } else if (level >= FeatureLevel.V0_6 && !next.equals(engine.loggedLimits())) {
-            raiseEntry(timestamp, next).write(level, release);
-            if (ctx.snapshots().isOn()) {
-                // A new member does not know the limits of entries below level 6, so it must start after them.
-                // Followers ask too, in case the leader fails first.
-                host.status().storage.requestSnapshotAfter(cluster().logPosition());
-            }
-        }
-    }
-
-    private FeatureLevelUpgrade.Entry raiseEntry(final long timestamp, final LoggedLimits next) {
-        return (level, release) -> {
-            apply(timestamp, hostFrames.raiseLevel(level, release, next));
-            refreshLimits();
-        };
-    }
-
-    private void refreshLimits() {
-        limits.refresh();
-        LOGGER.info("from position {}, the cluster enforces {}", engine.position(), engine.limits());
-        validator.enforce(limits.inEffect());
-        final int maxBytes = Math.min(ctx.maxCommandBytes(), limits.inEffect().maxCommandBytes());
-        handshake = new ClusterHandshake(ctx.clusterId(), ctx.sessions(), ctx.memberId(), maxBytes, replies());
-        if (engine.level() >= FeatureLevel.V0_7) {
-            final int maxEntryBytes =
-                    FrameDescriptor.computeMaxMessageLength(ctx.log().termLength());
-            host.relay()
-                    .enable(Math.min(
-                            maxBytes, maxEntryBytes - AeronCluster.SESSION_HEADER_LENGTH - BatchLayout.OVERHEAD));
-        }
-    }
-
-    private void followLeader(final Principal principal) {
-        if (engine.loggedLimits() == null) {
-            limits.follow(principal.rulesHash());
-            validator.enforce(limits.inEffect());
-        }
-    }
-
-    /**
-     * Raises the next chunk ID, to skip any that the original server may have assigned after its state was copied.
-     * First raises the feature level as far as the upgrade policy allows, and skips no IDs if it stays below 3. This
-     * bypasses the replicated log, which is safe because this member runs alone and the others start from its next
-     * snapshot.
-     */
-    private void raiseChunkIds() {
-        if (upgrade.raiseStandalone(raiseEntry(engine.timestampMs(), limits.inEffect())) >= FeatureLevel.V0_3) {
-            final long first = NewChunkIds.first(
-                    engine, ctx.journal().epochClock().time(), ctx.sessions().random());
-            apply(engine.timestampMs(), hostFrames.raiseChunkIds(first));
-        }
-    }
-
-    private void onMemberList(
-            final ClusterSession session,
-            final long timestamp,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        final MemberMoves moves = coordinator().moves();
-        final Reason fault = moves.validate(buffer, offset, length);
-        if (fault == Reason.NONE) {
-            apply(timestamp, EngineSessionIds.ofStream(session, engine.level()), buffer, offset, length);
-            moves.onList();
-        } else {
-            audit.onRefusal(session, timestamp, ResultCode.CONFLICT, fault, buffer, offset, length);
-            refuse(
-                    session,
-                    ResultCode.CONFLICT,
-                    fault,
-                    moves.rules().expected(),
-                    moves.rules().found());
-        }
-    }
-
-    private void refuse(
-            final ClusterSession session,
-            final ResultCode result,
-            final Reason reason,
-            final long expected,
-            final long found) {
-        refusedCount++;
-        replies().refuse(session, validator.correlationId(), engine.position(), result, reason, expected, found);
-    }
-
-    private void apply(final long timestamp, final int length) {
-        apply(timestamp, HostEntryFrames.HOST_SESSION, hostFrames.buffer(), 0, length);
-    }
-
-    /**
-     * Journals an entry and applies it to the engine; only the leader sends the replies. From feature level 2,
-     * {@code timestamp} is used as given, even if a new leader's clock is behind. Below that, the engine's time never
-     * decreases.
-     */
-    private void apply(
-            final long timestamp, final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        final long timestampMs =
-                engine.level() >= FeatureLevel.V0_2 ? timestamp : Math.max(engine.timestampMs(), timestamp);
-        final long position = LogPosition.after(engine.position(), length);
-        final long beganNs = System.nanoTime();
-        meter.begin(beganNs);
-        journal.append(position, timestampMs, sessionId, buffer, offset, length);
-        meter.journaled();
-        recorder.apply(
-                position,
-                timestampMs,
-                sessionId,
-                buffer,
-                offset,
-                length,
-                replies().isLeading() ? replies() : ReplySink.NONE);
-        appliedAtNs = beganNs + meter.applied(1, 1, position);
-        progress.snapshotCost.onEntry(beganNs, appliedAtNs - beganNs);
-        coordinator().onApplied(cluster().logPosition(), buffer, offset, length);
-        progress.applied(position, engine.commands());
     }
 
     private void closeRefusedSessions(final long timestamp) {
@@ -736,7 +455,7 @@ public final class StowageService implements ClusteredService {
             for (final ClientSession client : cluster().clientSessions()) {
                 final ClusterSession session = new ClusterSession(client, principalOf(client));
                 reader.restore(session);
-                followLeader(principalOf(client));
+                rules().followLeader(principalOf(client));
                 sessions.add(session);
             }
             reader.restoreBatched(sessions);
@@ -761,17 +480,17 @@ public final class StowageService implements ClusteredService {
 
     private void publishCounters() {
         final MemberCounters published = counters;
-        if (published != null && !cluster().aeron().isClosed()) {
+        if (published != null && requests != null && !cluster().aeron().isClosed()) {
             final long datagramsDropped = chunkFeed == null ? 0 : chunkFeed.droppedCount();
             published.publish(
                     engine,
                     sessions.size() + (chunkFeed == null ? 0 : chunkFeed.sessionCount()),
-                    queryCount,
-                    refusedCount,
-                    droppedCount,
+                    requests().queryCount(),
+                    requests().refusedCount(),
+                    requests().droppedCount(),
                     datagramsDropped,
                     replies(),
-                    meter,
+                    entries().meter(),
                     host.errorHandler().count());
             published.publish(coordinator());
             published.publish(disk);
@@ -791,7 +510,15 @@ public final class StowageService implements ClusteredService {
         return Objects.requireNonNull(coordinator, "the service was not started");
     }
 
-    private ClusterHandshake handshake() {
-        return Objects.requireNonNull(handshake, "the service was not started");
+    private EntryApplier entries() {
+        return Objects.requireNonNull(entries, "the service was not started");
+    }
+
+    private ClusterRules rules() {
+        return Objects.requireNonNull(rules, "the service was not started");
+    }
+
+    private MemberRequests requests() {
+        return Objects.requireNonNull(requests, "the service was not started");
     }
 }
