@@ -33,8 +33,11 @@ public record ProductionReport(
                 .column("etcd", figure -> figure.text(etcd.get(figure)));
         ratio(out, "median / etcd", Figure.MEDIAN, etcd.get(Figure.MEDIAN), Relation.AT_MOST, 0.7);
         ratio(out, "p99 / etcd", Figure.P99, etcd.get(Figure.P99), Relation.AT_MOST, 1);
-        ratio(out, "16 clients / etcd", Figure.CLIENTS, etcd.get(Figure.CLIENTS), Relation.AT_LEAST, 3);
-        ratio(out, "pipelined / etcd", Figure.PIPELINED, etcd.get(Figure.PIPELINED), Relation.AT_LEAST, 25);
+        ratio(out, "16 clients / etcd", Figure.CLIENTS, etcd.get(Figure.CLIENTS), Relation.AT_LEAST, 5);
+        ratio(out, "pipelined / etcd", Figure.PIPELINED, etcd.get(Figure.PIPELINED), Relation.AT_LEAST, 60);
+        ratio(out, "kill / etcd", Figure.KILL_OUTAGE, etcd.get(Figure.KILL_OUTAGE), Relation.AT_MOST, 0.25);
+        final Double loadedKill = etcd.get(Figure.LOADED_KILL_OUTAGE);
+        ratio(out, "kill under load / etcd", Figure.LOADED_KILL_OUTAGE, loadedKill, Relation.AT_MOST, 0.5);
         ratio(out, "idle CPU, no clients / etcd", Figure.IDLE_CPU, etcd.get(Figure.IDLE_CPU), Relation.AT_MOST, 2);
         ratio(
                 out,
@@ -56,7 +59,7 @@ public record ProductionReport(
         ratio(out, "outage, TLS chunk / Aeron", Figure.OUTAGE_TLS_CHUNK, aeron, Relation.AT_MOST, 1.2);
         ratio(out, "outage, datagram chunk / Aeron", Figure.OUTAGE_DATAGRAM_CHUNK, aeron, Relation.AT_MOST, 1.2);
         out.note(
-                "Stowage's blocking write changes a setting, and its pipelined write reserves one extent. etcd's is a put.");
+                "Stowage's blocking write changes a setting, and its pipelined write reserves 1 to 3 extents. etcd's is a put.");
         out.note(
                 "CPU is the mean of the members, and memory their maximum. Chunks and leases send a keepalive every 2 s.");
         notes.forEach(out::note);
