@@ -3,6 +3,7 @@ package io.stowage.engine;
 import static io.stowage.engine.EngineFixture.EXTENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.PlacementCheckQueryEncoder;
 import io.stowage.codecs.PlacementCheckReplyDecoder;
@@ -19,9 +20,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the query that checks prefetched placements, as a client other than the keeper would send it. */
 class PlacementCheckTest {
     private static ResultCode check(final EngineFixture fixture, final int width, final int... chunks) {
+        return checkFor(0, fixture, width, chunks);
+    }
+
+    private static List<Integer> rejected(final EngineFixture fixture) {
+        final List<Integer> rejected = new ArrayList<>();
+        fixture.local.reply(new PlacementCheckReplyDecoder()).rejected().forEach(row -> rejected.add(row.placement()));
+        return rejected;
+    }
+
+    private static ResultCode checkFor(
+            final int localNode, final EngineFixture fixture, final int width, final int... chunks) {
         final PlacementCheckQueryEncoder query = fixture.local
                 .begin(new PlacementCheckQueryEncoder(), fixture.em(1, 1))
                 .segmentBytes(EXTENT)
+                .localNode(localNode)
                 .segments((short) width);
         final PlacementCheckQueryEncoder.ChunksEncoder rows = query.chunksCount(chunks.length);
         Arrays.stream(chunks).forEach(chunk -> rows.next().chunk(chunk));
@@ -39,13 +52,27 @@ class PlacementCheckTest {
 
             assertThat(check(fixture, 2, 1, 2, 1, 1, 1, 3, 99, 2, 0, 1, 2, 1)).isEqualTo(ResultCode.OK);
 
-            final List<Integer> rejected = new ArrayList<>();
-            fixture.local
-                    .reply(new PlacementCheckReplyDecoder())
-                    .rejected()
-                    .forEach(row -> rejected.add(row.placement()));
-            assertThat(rejected).containsExactly(1, 2, 3, 4);
+            assertThat(rejected(fixture)).containsExactly(1, 2, 3, 4);
             assertThat(fixture.engine.stateHash()).isEqualTo(hash);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, false", "7, true"})
+    void shouldKeepOnlyOneSegmentOnTheLocalNodeForLocality(final int level, final boolean isRejected) {
+        try (EngineFixture fixture = new EngineFixture(level)) {
+            fixture.setConfig(ConfigKey.MIN_SPREAD, 0);
+            final int local = fixture.healthyChunk(1, 100 * EXTENT);
+            fixture.registerChunk("10.0.0.2", 10_001);
+            final int neighbour = fixture.chunk();
+            fixture.keepAlive(neighbour, 1, -1, 100 * EXTENT, 0);
+            final int remote = fixture.healthyChunk(2, 100 * EXTENT);
+            fixture.healthyChunk(3, 100 * EXTENT);
+
+            assertThat(checkFor(1, fixture, 2, local, neighbour, local, remote, remote, local))
+                    .isEqualTo(ResultCode.OK);
+
+            assertThat(rejected(fixture)).isEqualTo(isRejected ? List.of(0) : List.of());
         }
     }
 

@@ -5,6 +5,7 @@ import io.stowage.engine.candidate.CandidateView;
 import io.stowage.engine.candidate.ChunkFilter;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -145,7 +146,7 @@ public final class PlacementCheck {
         final int chunk = placement[segment];
         // The local segment is placed first, and the others adapt to it. So is its substitute if the local node is too
         // full, even though the segments on critical hosts cannot adapt.
-        final boolean isPlacedFirst = chunks.node(chunk) == localNode
+        final boolean isPlacedFirst = isLocalSegment(placement, segment)
                 || (segment == 0 && localNode != RowTable.NONE && usesCriticalHost(placement));
         if (isPlacedFirst && request.width() > 1 && !isAvoided(chunk) && !isAboveHighWater(chunk)) {
             return false;
@@ -158,6 +159,18 @@ public final class PlacementCheck {
         }
         final Found found = searchZones(chunk, true);
         return (found == Found.NOTHING ? searchZones(chunk, false) : found) == Found.BETTER;
+    }
+
+    /** If segments may share a node, several can be on the local one. Only one is there for locality. */
+    private boolean isLocalSegment(final int[] placement, final int segment) {
+        if (tables.cluster.level() >= FeatureLevel.V0_7) {
+            for (int earlier = 0; earlier < segment; earlier++) {
+                if (chunks.node(placement[earlier]) == localNode) {
+                    return false;
+                }
+            }
+        }
+        return chunks.node(placement[segment]) == localNode;
     }
 
     private boolean usesCriticalHost(final int[] placement) {
