@@ -179,6 +179,7 @@ final class Application {
             final Map<Name, Content> files = new LinkedHashMap<>(disk.files);
             files.compute(name, (_, _) -> before.equals(Content.NONE) ? null : before);
             oracle.damage(disk, files);
+            oracle.onWriteDropped(name.extent());
         }
     }
 

@@ -53,6 +53,9 @@ final class DataOracle {
     /** The extents that are exposed to a documented risk of loss, which is then counted. */
     private final Map<Long, String> risks = new HashMap<>();
 
+    /** The extents whose last acknowledged write was dropped by some daemon. */
+    private final Set<Long> withDroppedWrite = new HashSet<>();
+
     /** The table of the keeper that last changed each segment. */
     private final Map<Map.Entry<Integer, Name>, MemoryTable> changedBy = new HashMap<>();
 
@@ -112,6 +115,34 @@ final class DataOracle {
         displaced.remove(id);
         misleading.remove(id);
         risks.remove(id);
+        withDroppedWrite.remove(id);
+    }
+
+    void onWriteDropped(final long id) {
+        withDroppedWrite.add(id);
+    }
+
+    /**
+     * Notes that a daemon drops the copy of a segment. The keeper saves it without a listing if the other segments have
+     * redundancy. Dropped writes can have taken more than that, and nothing shows it until those disks are listed.
+     */
+    void onCopyDropped(final long id, final int index) {
+        final Extent extent = right.extent(id);
+        if (extent == null
+                || !withDroppedWrite.contains(id)
+                || index >= extent.segments().size()) {
+            return;
+        }
+        final int replaced = extent.segments().get(index).chunk();
+        final long believed = extent.currentChunks().stream()
+                .filter(chunk -> chunk != replaced)
+                .count();
+        final long real = served(extent).keySet().stream()
+                .filter(chunk -> chunk != replaced)
+                .count();
+        if (believed > extent.kind().needed() && real < extent.kind().needed()) {
+            misleading.put(id, "a copy and too many writes were dropped");
+        }
     }
 
     boolean isTracked(final long id) {
