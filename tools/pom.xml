@@ -268,6 +268,11 @@
                   <dst>/usr/share/stowage/lib/jvm.options</dst>
                 </data>
                 <data>
+                  <type>file</type>
+                  <src>${project.basedir}/src/main/launcher/server.options</src>
+                  <dst>/usr/share/stowage/lib/server.options</dst>
+                </data>
+                <data>
                   <type>directory</type>
                   <src>${project.build.directory}/lib</src>
                   <includes>*.jar</includes>

@@ -43,6 +43,10 @@
       <outputDirectory>lib</outputDirectory>
     </file>
     <file>
+      <source>${project.basedir}/src/main/launcher/server.options</source>
+      <outputDirectory>lib</outputDirectory>
+    </file>
+    <file>
       <source>${project.basedir}/src/main/conf/stowage.conf</source>
       <outputDirectory>conf</outputDirectory>
     </file>

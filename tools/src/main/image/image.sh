@@ -27,7 +27,7 @@ sh ../src/main/packages/runtime.sh "$home/lib/runtime" --disable-plugin system-m
 
 # The launcher of the other packages, so that each command gets the same JVM options. Without its class cache, it needs only a shell.
 install ../../stowage "$home/bin"
-install -m 644 lib/*.jar ../src/main/launcher/jvm.options ../../.mvn/find-jdk.sh "$home/lib"
+install -m 644 lib/*.jar ../src/main/launcher/*.options ../../.mvn/find-jdk.sh "$home/lib"
 
 copy() {
   [ ! -e "$1" ] || { mkdir -p "$root$(dirname "$1")" && cp -RL "$1" "$root$1"; }

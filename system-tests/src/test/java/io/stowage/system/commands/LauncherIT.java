@@ -121,7 +121,9 @@ class LauncherIT {
             }
         }
         Files.copy(ROOT.resolve(".mvn/find-jdk.sh"), lib.resolve("find-jdk.sh"));
-        Files.copy(ROOT.resolve("tools/src/main/launcher/jvm.options"), lib.resolve("jvm.options"));
+        for (final String options : List.of("jvm.options", "server.options")) {
+            Files.copy(ROOT.resolve("tools/src/main/launcher").resolve(options), lib.resolve(options));
+        }
         final Path bin = Files.createDirectory(scratch.resolve("installed/bin"));
         return Files.copy(ROOT.resolve("stowage"), bin.resolve("stowage"), StandardCopyOption.COPY_ATTRIBUTES);
     }
