@@ -7,6 +7,7 @@ import io.stowage.codecs.wire.Framing;
 import io.stowage.server.session.Refusal;
 import java.util.LinkedHashSet;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -73,7 +74,7 @@ final class StandbyStreams {
         }
     }
 
-    private void announceTo(final LinkedHashSet<TlsClientSession> waiting) {
+    private void announceTo(final SequencedSet<TlsClientSession> waiting) {
         while (!waiting.isEmpty()) {
             final TlsClientSession session = waiting.removeFirst();
             handshakes.sendSessionEvent(session.connection, session, ANNOUNCEMENT);
