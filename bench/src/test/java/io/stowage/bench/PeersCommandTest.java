@@ -40,7 +40,7 @@ class PeersCommandTest {
     void shouldJudgeOnlyWhatBothSystemsMeasured() {
         assertThat(new PeersReport(cluster, null).text())
                 .containsPattern("median / etcd +<= +0.70* +0.50* +met")
-                .containsPattern("16 clients / etcd +>= +3 +2 +missed")
+                .containsPattern("16 clients / etcd +>= +5 +2 +missed")
                 .doesNotContain("p99 / etcd")
                 .contains("member encryption: false");
     }
