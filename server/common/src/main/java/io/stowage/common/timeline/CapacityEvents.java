@@ -12,7 +12,7 @@ import io.stowage.server.health.Level;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
 
-/** Tells when a chunk reports a capacity that differs much from its earlier one. */
+/** Reports when a chunk reports a capacity that differs much from its earlier one. */
 final class CapacityEvents implements EventSource {
     /** Smaller changes are normal on a file system that is shared or compressed. */
     private static final double SIGNIFICANT_SHARE = 0.1;

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.DirectBuffer;
 
-/** Tells how the state of chunks changed: failures, isolation, maintenance and drains. */
+/** Reports how the state of chunks changed: failures, isolation, maintenance and drains. */
 final class ChunkEvents implements EventSource {
     private static final long DRAIN_CHECK_INTERVAL_MS = 60_000;
 

@@ -10,7 +10,7 @@ import io.stowage.server.health.Level;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Tells of the restarts of extent managers, and of their refused connections and allocations. */
+/** Reports the restarts of extent managers, and of their refused connections and allocations. */
 final class ExtentManagerEvents implements EventSource {
     private static final Topic RESTARTED = Topic.ofAffected(EventKind.SERVER, Level.OK, "restarted or failed over");
     private static final Topic REFUSED = Topic.ofAffected(EventKind.REFUSAL, Level.ERROR, "could not connect");

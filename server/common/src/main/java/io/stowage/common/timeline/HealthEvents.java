@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Tells when a finding of {@code stowage health} began, became more severe, or ended. */
+/** Reports when a finding of {@code stowage health} began, became more severe, or ended. */
 final class HealthEvents implements EventSource {
     private static final long CHECK_INTERVAL_MS = 60_000;
 
@@ -28,7 +28,7 @@ final class HealthEvents implements EventSource {
 
     private static final int MAX_CONCERNS = 2;
 
-    /** Other sources tell of these changes, with their exact times. */
+    /** Other sources report these changes, with their exact times. */
     private static final Set<HealthCode> TOLD_ELSEWHERE = EnumSet.of(
             HealthCode.NO_CHUNKS,
             HealthCode.CHUNK_SILENT,

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Tells who changed a setting or sent another administrative command, and which of those were refused. */
+/** Reports who changed a setting or sent another administrative command, and which of those were refused. */
 final class OperatorEvents implements EventSource {
-    /** {@link ChunkEvents} tells of their effects. */
+    /** {@link ChunkEvents} reports their effects. */
     private static final Set<String> OF_CHUNKS = Set.of(
             "RegisterNode",
             "RegisterChunk",

@@ -10,7 +10,7 @@ import io.stowage.server.health.MissingSegments;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.RebuildBlocker;
 
-/** Tells when segments went missing, when their rebuild stalled and why, and when it ended. */
+/** Reports when segments went missing, when their rebuild stalled and why, and when it ended. */
 final class RebuildEvents implements EventSource {
     private static final long CHECK_INTERVAL_MS = 5_000;
     private static final long STALL_MS = 120_000;

@@ -17,7 +17,7 @@ import io.stowage.server.host.HostEntryFrames;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/** Tells of the server itself: starts, pauses, elections, restores and upgrades. */
+/** Reports the server itself: starts, pauses, elections, restores and upgrades. */
 final class ServerEvents implements EventSource {
     /** The server logs a tick every second by default. */
     private static final long MAX_SILENCE_MS = 5_000;

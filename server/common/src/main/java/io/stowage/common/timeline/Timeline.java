@@ -14,7 +14,7 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what happened during a replay, in sentences. Its memory does not depend on the length of the replay. */
+/** Reports what happened during a replay, in sentences. Its memory does not depend on the length of the replay. */
 public final class Timeline implements ReplayListener {
     private final Summary summary;
     private final AppliedCommand command = new AppliedCommand();
