@@ -46,7 +46,7 @@
       <validValue name="TRUE" description="Yes">1</validValue>
     </enum>
     <enum name="Selection" encodingType="uint8" description="The chunks to which a listing is restricted">
-      <validValue name="PROBLEMS" description="Those that are not HEALTHY, are isolated or being removed, have a degraded disk or link, or are too small for an extent">0</validValue>
+      <validValue name="PROBLEMS" description="Those that are not HEALTHY, are isolated or being removed, have a degraded disk or link, are too small for an extent, or have more allocated than their capacity">0</validValue>
       <validValue name="CHUNK" description="The chunk with the given id">1</validValue>
       <validValue name="NODE" description="Those on the node with the given id">2</validValue>
       <validValue name="POOL" description="Those in the pool with the given id">3</validValue>

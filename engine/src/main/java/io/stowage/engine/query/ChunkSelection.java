@@ -52,7 +52,7 @@ final class ChunkSelection {
             case CHUNK -> chunks.id(chunk) == id;
             case NODE -> tables.nodes.id(chunks.node(chunk)) == id;
             case POOL -> tables.pools.id(chunks.pool(chunk)) == id;
-            default -> !takesNewData(chunks, chunk) || isDegraded(chunk) || isTooSmall(chunk);
+            default -> !takesNewData(chunks, chunk) || isDegraded(chunk) || isTooSmall(chunk) || isOverfull(chunk);
         };
     }
 
@@ -83,6 +83,14 @@ final class ChunkSelection {
         final long capacity = tables.chunkSpace.capacity(chunk, SpaceClass.CAPACITY);
         final long performance = tables.chunkSpace.capacity(chunk, SpaceClass.PERFORMANCE);
         return (capacity | performance) == 0 || isBelowOneExtent(capacity) || isBelowOneExtent(performance);
+    }
+
+    private boolean isOverfull(final int chunk) {
+        return isOverfull(chunk, SpaceClass.CAPACITY) || isOverfull(chunk, SpaceClass.PERFORMANCE);
+    }
+
+    private boolean isOverfull(final int chunk, final int tier) {
+        return tables.chunkSpace.allocated(chunk, tier) > tables.chunkSpace.capacity(chunk, tier);
     }
 
     private boolean isBelowOneExtent(final long tierBytes) {

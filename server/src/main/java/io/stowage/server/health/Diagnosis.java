@@ -71,6 +71,7 @@ public record Diagnosis(List<Finding> findings) {
             addChunks(findings, seen);
             DiskFindings.add(findings, seen);
             IdleFindings.add(findings, seen);
+            OverfullFindings.add(findings, seen.fleet());
             MinSpread.addFinding(findings, seen);
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);

@@ -167,6 +167,10 @@ public enum HealthCode {
             "give them larger disks, or make extents smaller with 'stowage config set EXTENT_BYTES SIZE'",
             Level.WARN,
             Level.ERROR),
+    CHUNK_OVERFULL(
+            "More space is allocated on these chunks than they have. Their capacity has shrunk, or thin data has outgrown it. Writes to their extents can fail.",
+            "check 'df' on the node, and move other programs' files away or enlarge the disk. Otherwise move its data off with 'stowage chunk drain CHUNK'",
+            Level.WARN),
     CHUNK_REMOVING(
             "Chunks are being removed, and extent managers are moving their segments off.",
             "wait, and keep their daemons running; 'stowage rebalance status' shows the progress",

@@ -279,6 +279,26 @@ class AllStatesTest {
     }
 
     @Test
+    void shouldReportAChunkThatShrankBelowItsDataInAnEmptyPool() {
+        try (Site site =
+                new Site(6, TIB).with(Health.HEALTHY, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
+            site.run("{'command':'setConfig','key':'EXTENT_BYTES','value':33554432}");
+            site.report(2, 1, 2, 3, 4, 5, 6);
+
+            site.keepAlive(1, 256 * MIB, false);
+            assertThat(site.health()).doesNotContain("CHUNK_OVERFULL");
+
+            site.keepAlive(1, 100 * MIB, false);
+            assertThat(site.health())
+                    .contains("WARN CHUNK_OVERFULL: 1 chunk with more space allocated than available")
+                    .contains("chunk 1 (n1:10201): 156 MiB more than the 100 MiB of its CAPACITY tier");
+
+            site.keepAlive(1, TIB, false);
+            assertThat(site.health()).doesNotContain("CHUNK_OVERFULL");
+        }
+    }
+
+    @Test
     void shouldReportAPoolFullIfNoChunkHasSpaceForAnExtent() {
         try (Site site = new Site(6, 500 * MIB)
                 .with(Health.HEALTHY, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
