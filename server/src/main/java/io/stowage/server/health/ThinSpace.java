@@ -110,6 +110,21 @@ public record ThinSpace(
         return (newBytes == 0 ? "no" : "only " + Figures.bytes(newBytes) + " of") + " new thin data";
     }
 
+    /**
+     * Returns a line to follow the tier's free space for thick data, such as {@code but no new thin data: ...}. It is
+     * empty if both amounts would be printed alike.
+     */
+    public Optional<String> caveat(final long thickBytes) {
+        return rounded(newBytes).equals(rounded(thickBytes))
+                ? Optional.empty()
+                : Optional.of("but " + availableText() + ": " + why());
+    }
+
+    /** An exact size is printed without decimals, so "10 GiB" and "10.0 GiB" must count as the same. */
+    private static String rounded(final long bytes) {
+        return Figures.bytes(bytes).replace(".0 ", " ");
+    }
+
     /** Describes the limit, such as {@code thin data may fill 90.0 % of a chunk (THIN_WATERMARK_PPM)}. */
     public String why() {
         return (limit == ConfigKey.THIN_WATERMARK_PPM ? "thin data may fill " : "thin data may be promised ")

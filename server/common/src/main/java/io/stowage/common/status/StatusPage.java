@@ -203,7 +203,8 @@ public final class StatusPage {
             lines.add(indent + HeadroomText.rawFree(row, observation.worstLoss(row)));
             observation
                     .thinSpace(row)
-                    .ifPresent(thin -> lines.add(indent + "but " + thin.availableText() + ": " + thin.why()));
+                    .flatMap(thin -> thin.caveat(row.newBytes()))
+                    .ifPresent(caveat -> lines.add(indent + caveat));
             if (i < stranded.size() && !stranded.get(i).isEmpty()) {
                 lines.add(indent + stranded.get(i));
             }

@@ -146,7 +146,8 @@ public final class StatusSnapshot {
             freeSpaceLines.add(isRefusing ? StatusPage.REFUSING : PoolFreeSpace.availableText(row));
             observation
                     .thinSpace(row)
-                    .ifPresent(thin -> freeSpaceLines.add("but " + thin.availableText() + ": " + thin.why()));
+                    .flatMap(thin -> thin.caveat(row.newBytes()))
+                    .ifPresent(freeSpaceLines::add);
         }
         final boolean isLimited =
                 observation.isLicenceExpired() || isRefusing || row.newBytes() == 0 || freeSpaceLines.size() > 1;
