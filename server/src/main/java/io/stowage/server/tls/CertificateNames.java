@@ -1,5 +1,6 @@
 package io.stowage.server.tls;
 
+import io.stowage.codecs.wire.IpAddresses;
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -7,7 +8,6 @@ import java.util.Collection;
 import java.util.List;
 import javax.naming.NamingException;
 import javax.naming.ldap.LdapName;
-import org.jspecify.annotations.Nullable;
 
 /** The subject alternative names of a server certificate, and its common name, which counts only if there is no DNS name. */
 record CertificateNames(List<String> hostNames, List<String> addresses) {
@@ -29,9 +29,9 @@ record CertificateNames(List<String> hostNames, List<String> addresses) {
      * Returns whether the certificate's names match a host name, also by wildcard, or an IP address. Does not use DNS.
      */
     boolean include(final String host) {
-        final InetAddress address = literal(host);
+        final InetAddress address = IpAddresses.literal(host);
         if (address != null) {
-            return addresses.stream().anyMatch(each -> address.equals(literal(each)));
+            return addresses.stream().anyMatch(each -> address.equals(IpAddresses.literal(each)));
         }
         final String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
         final int dot = name.indexOf('.');
@@ -57,13 +57,5 @@ record CertificateNames(List<String> hostNames, List<String> addresses) {
                         .map(part -> String.valueOf(part.getValue()))
                         .limit(1)
                         .toList();
-    }
-
-    private static @Nullable InetAddress literal(final String host) {
-        try {
-            return InetAddress.ofLiteral(host);
-        } catch (final IllegalArgumentException hostName) {
-            return null;
-        }
     }
 }

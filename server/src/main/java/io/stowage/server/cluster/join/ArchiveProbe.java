@@ -12,8 +12,8 @@ import java.util.function.IntPredicate;
 import org.agrona.ErrorHandler;
 
 /**
- * Queries selected members' archives for the range of the log that they retain, while this member has no leader. It has
- * its own thread, because an unresponsive archive blocks a query for seconds.
+ * Queries selected members' archives for the range of the log that they retain, while this member has no leader. It is
+ * apart from the other queries, because an unresponsive archive blocks it for seconds.
  */
 final class ArchiveProbe implements AutoCloseable {
     private static final long INTERVAL_MS = 2_000;
@@ -28,7 +28,7 @@ final class ArchiveProbe implements AutoCloseable {
     ArchiveProbe(final ClusterMemberContext ctx, final IntPredicate isWanted, final ErrorHandler errors) {
         this.ctx = ctx;
         this.isWanted = isWanted;
-        task = new PeriodicTask("stowage-archive-probe", INTERVAL_MS, this::queryArchives, errors);
+        task = PeriodicTask.shared(INTERVAL_MS, this::queryArchives, errors);
     }
 
     void start() {

@@ -54,7 +54,7 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         lightLoad = new LightLoadSnapshots(ctx.log().earlySnapshotBytes(), System.nanoTime());
         final Runnable check = () -> {
             final boolean isDue = host.status().storage.isSnapshotRequested()
-                    || (ctx.snapshots().isOn() && isDue(position.getAsLong(), members.get()));
+                    || (ctx.snapshots().isOn() && isDue(position.getAsLong(), members));
             if (isDue && hasSpace() && takeSnapshot.getAsBoolean()) {
                 LOGGER.debug("all members take a snapshot at about position {}", position.getAsLong());
             }
@@ -63,21 +63,24 @@ public final class ClusterSnapshotSchedule implements AutoCloseable {
         task.start();
     }
 
-    private boolean isDue(final long position, final List<MemberStatus> members) {
+    private boolean isDue(final long position, final Supplier<List<MemberStatus>> members) {
         final long grownBytes =
                 position - host.status().storage.snapshotPosition.get();
         // A follower with a full disk cannot trigger the snapshot that lets it delete its log.
         if (cost.unbatchedBytes(grownBytes) >= ctx.snapshots().intervalBytes()
                 || retention.wantsSnapshot()
                 || (grownBytes >= ctx.log().segmentBytes() / 2
-                        && members.stream().anyMatch(MemberStatus::isDiskNearlyFull))) {
+                        && members.get().stream().anyMatch(MemberStatus::isDiskNearlyFull))) {
             return true;
         }
         if (ctx.config().isSet(Key.SNAPSHOT_INTERVAL_BYTES)
                 || ctx.config().isSet(Key.CLUSTER_LOG_EARLY_SNAPSHOT_BYTES)) {
             return lightLoad.isDue(System.nanoTime(), position, grownBytes);
         }
-        final long flushMicros = members.stream()
+        if (!cost.isWorthwhile(grownBytes)) {
+            return false;
+        }
+        final long flushMicros = members.get().stream()
                 .mapToLong(MemberStatus::flushMicros)
                 .filter(micros -> micros < HUNG_DISK_MICROS)
                 .reduce(0, Math::max);

@@ -66,6 +66,11 @@ public final class SnapshotCost {
         isPaused = true;
     }
 
+    /** Returns whether the log since the last snapshot is long enough for a new one to shorten a restart. */
+    boolean isWorthwhile(final long grownBytes) {
+        return unbatchedBytes(grownBytes) >= (appliedNs.get() >= REPLAY_WARM_NS ? MIN_BYTES : REPLAY_BYTES);
+    }
+
     /** Decides by the log since the last snapshot, the slowest member's flush, and the size of the recording log. */
     boolean isDue(final long nowNs, final long grownBytes, final long flushNs, final long indexBytes) {
         // Under light load, most of the gap is idle time: count at most what a snapshot can plausibly take.
@@ -73,7 +78,6 @@ public final class SnapshotCost {
         final long spacingNs = Math.max(
                 SPACING_IN_PAUSES * pauseNs,
                 Math.max(SPACING_IN_FLUSHES * flushNs, SPACING_NS_PER_INDEX_BYTE * indexBytes));
-        return unbatchedBytes(grownBytes) >= (appliedNs.get() >= REPLAY_WARM_NS ? MIN_BYTES : REPLAY_BYTES)
-                && nowNs - resumedNs >= Math.min(spacingNs, MAX_SPACING_NS);
+        return isWorthwhile(grownBytes) && nowNs - resumedNs >= Math.min(spacingNs, MAX_SPACING_NS);
     }
 }
