@@ -45,15 +45,28 @@ final class DiskStack {
      * device for it, as for NFS or tmpfs.
      */
     List<String> behind(final FileSystemReport fileSystem) throws IOException {
+        return behind(devicesOf(fileSystem));
+    }
+
+    /** Returns the sysfs directories of all block devices from a file system down to its disks. */
+    Set<Path> layers(final FileSystemReport fileSystem) throws IOException {
+        final Set<Path> seen = new HashSet<>();
+        for (final Path device : devicesOf(fileSystem)) {
+            descend(device, seen, new HashSet<>());
+        }
+        return seen;
+    }
+
+    private List<Path> devicesOf(final FileSystemReport fileSystem) throws IOException {
         if (fileSystem.type().equals("btrfs")) {
-            return behind(membersOfBtrfs(Path.of(fileSystem.device())));
+            return membersOfBtrfs(Path.of(fileSystem.device()));
         }
         final String number = fileSystem.deviceNumber();
         if (number.isEmpty() || number.startsWith("0:")) {
             throw new IOException(fileSystem.mountPoint() + ": the kernel names no disk behind " + fileSystem.type()
                     + " (" + fileSystem.device() + ")");
         }
-        return behind(List.of(sys.resolve("dev/block").resolve(number)));
+        return List.of(sys.resolve("dev/block").resolve(number));
     }
 
     private List<String> behind(final List<Path> devices) throws IOException {

@@ -106,8 +106,17 @@ public final class FileSystemProbe {
         if (!Platform.current().isSupported()) {
             return PortableFileSystems.of(path);
         }
+        // The path comes first, because reaching it can trigger an automount.
         final Statx.Place place = Statx.placeOf(path);
-        final MountTable table = MountTable.read(roots.proc());
+        return read(path, place, MountTable.read(roots.proc()));
+    }
+
+    /** Like {@link #read(Path)}, with a mount table that was already read. */
+    FileSystemReport read(final Path path, final MountTable table) throws IOException {
+        return read(path, Statx.placeOf(path), table);
+    }
+
+    private FileSystemReport read(final Path path, final Statx.Place place, final MountTable table) throws IOException {
         final MountEntry mount = table.mountOf(place.mountId(), path.toRealPath())
                 .orElseThrow(() -> new IOException(
                         path + ": its mount is not in " + roots.proc().resolve("self/mountinfo")));

@@ -22,9 +22,17 @@ import java.util.regex.Pattern;
  * @param type (9)
  * @param source (10)
  * @param readOnly whether the mount's options (6) or the file system's options (11) say so
+ * @param options (11), still escaped
  */
 record MountEntry(
-        long id, String deviceNumber, String root, String mountPoint, String type, String source, boolean readOnly) {
+        long id,
+        String deviceNumber,
+        String root,
+        String mountPoint,
+        String type,
+        String source,
+        boolean readOnly,
+        String options) {
     private static final int OPTIONS_INDEX = 5;
     private static final String SEPARATOR = "-";
     private static final Set<String> READ_ONLY = Set.of("ro", "emergency_ro");
@@ -54,7 +62,16 @@ record MountEntry(
                 unescaped(fields.get(4)),
                 fields.get(separator + 1),
                 unescaped(fields.get(separator + 2)),
-                hasReadOnly(fields.get(OPTIONS_INDEX)) || hasReadOnly(fields.get(separator + 3))));
+                hasReadOnly(fields.get(OPTIONS_INDEX)) || hasReadOnly(fields.get(separator + 3)),
+                fields.get(separator + 3)));
+    }
+
+    /** Returns the value of one of the file system's options. */
+    Optional<String> option(final String name) {
+        return Arrays.stream(options.split(",", -1))
+                .filter(option -> option.startsWith(name + '='))
+                .map(option -> unescaped(option.substring(name.length() + 1)))
+                .findFirst();
     }
 
     /** From Linux 6.15 on, ext4 keeps "rw" after an error, and adds "emergency_ro". */

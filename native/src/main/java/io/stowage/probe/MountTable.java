@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The mount table of this process. It groups the mounts by file system and can filter out pseudo file systems.
@@ -80,6 +81,23 @@ final class MountTable {
             case LAYERED -> entry.mountPoint().equals(ROOT);
             case PSEUDO -> false;
         };
+    }
+
+    /** Returns the mount point that shows most of a file system. */
+    Path widestMountPoint(final FileSystemReport fileSystem) {
+        return mountsOf(fileSystem)
+                .min(MOST_USEFUL_FIRST)
+                .map(entry -> Path.of(entry.mountPoint()))
+                .orElse(fileSystem.mountPoint());
+    }
+
+    /** Returns the value of one of a file system's options. */
+    Optional<String> option(final FileSystemReport fileSystem, final String name) {
+        return mountsOf(fileSystem).findFirst().flatMap(entry -> entry.option(name));
+    }
+
+    private Stream<MountEntry> mountsOf(final FileSystemReport fileSystem) {
+        return entries.stream().filter(entry -> entry.deviceNumber().equals(fileSystem.deviceNumber()));
     }
 
     FileSystemKind kindOf(final MountEntry entry) {

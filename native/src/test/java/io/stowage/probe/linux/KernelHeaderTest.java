@@ -25,6 +25,8 @@ final class KernelHeaderTest {
             #include <errno.h>
             #include <fcntl.h>
             #include <limits.h>
+            #include <linux/btrfs.h>
+            #include <linux/btrfs_tree.h>
             #include <linux/ethtool.h>
             #include <linux/fs.h>
             #include <linux/if.h>
@@ -85,12 +87,27 @@ final class KernelHeaderTest {
         addNetworkConstants(expected);
         addDriveCommands(expected);
         addIoUring(expected);
+        addDirectoryIoctls(expected);
         expected.put("O_TMPFILE", (long) OpenFlags.temporary(platform));
         expected.put("O_DIRECT", (long) OpenFlags.direct(platform));
         for (final Errno errno : Errno.values()) {
             expected.put(errno.name(), (long) errno.code());
         }
         return expected;
+    }
+
+    private static void addDirectoryIoctls(final Map<String, Long> expected) {
+        expected.put("FS_IOC_FSGETXATTR", DirectoryIoctl.FS_IOC_FSGETXATTR);
+        expected.put("sizeof(struct fsxattr)", (long) DirectoryIoctl.FSXATTR_BYTES);
+        addField(expected, "struct fsxattr", "fsx_projid", DirectoryIoctl.FSX_PROJID_OFFSET, 4);
+        expected.put("BTRFS_IOC_FS_INFO", DirectoryIoctl.BTRFS_IOC_FS_INFO);
+        addStruct(expected, "struct btrfs_ioctl_fs_info_args", DirectoryIoctl.FS_INFO_BYTES, 8);
+        addField(expected, "struct btrfs_ioctl_fs_info_args", "fsid", DirectoryIoctl.FSID_OFFSET, 16);
+        expected.put("BTRFS_IOC_INO_LOOKUP", DirectoryIoctl.BTRFS_IOC_INO_LOOKUP);
+        addStruct(expected, "struct btrfs_ioctl_ino_lookup_args", DirectoryIoctl.INO_LOOKUP_BYTES, 8);
+        addField(expected, "struct btrfs_ioctl_ino_lookup_args", "treeid", DirectoryIoctl.TREEID_OFFSET, 8);
+        addField(expected, "struct btrfs_ioctl_ino_lookup_args", "objectid", DirectoryIoctl.OBJECTID_OFFSET, 8);
+        expected.put("BTRFS_FIRST_FREE_OBJECTID", DirectoryIoctl.BTRFS_FIRST_FREE_OBJECTID);
     }
 
     private static void addStructs(final Map<String, Long> expected) {

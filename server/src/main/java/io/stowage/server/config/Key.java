@@ -339,7 +339,7 @@ public enum Key {
     AGENT_DATA_IP(
             "agent.data-ip",
             text(""),
-            "Data IP of this node. Empty: the address of the default route at the first start."),
+            "Data IP of this node. Empty: the saved one; at the first start, the address from which the server is reached."),
     AGENT_NODE_NAME("agent.node-name", text(""), "Display name of this node. Empty: the host name."),
     AGENT_ZONE("agent.zone", text("zone-1"), "Zone of this node."),
     AGENT_RACK("agent.rack", text("rack-1"), "Rack of this node."),
@@ -354,6 +354,22 @@ public enum Key {
             "agent.performance-directories",
             emptyList(),
             "One directory per chunk of the PERFORMANCE tier. With these, name the others in chunk-directories."),
+    AGENT_SHARED_SPACE(
+            "agent.shared-space",
+            emptyList(),
+            "Groups of directories whose chunks share free space, such as /data/a+/data/b. With =SIZE, they offer at most that together."),
+    AGENT_SEPARATE_SPACE(
+            "agent.separate-space",
+            emptyList(),
+            "Directories whose chunks each offer all the free space that they report, although they seem to share it."),
+    AGENT_REQUIRE_MOUNT_POINTS(
+            "agent.require-mount-points",
+            bool(false),
+            "Whether a directory becomes a new chunk only if a disk is mounted exactly there."),
+    AGENT_HOST_ROOT(
+            "agent.host-root",
+            text("/"),
+            "In a container, the directory that holds the host's etc. The agent reads fstab and the systemd mount units there."),
     AGENT_FIRST_PORT("agent.first-port", count(10_201), "Port of the first chunk; the others use consecutive ports."),
     AGENT_WRITE_PROBE(
             "agent.write-probe",

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 
 /** Creates the findings for the faults that daemons report about their chunk directories. */
 final class DirectoryFindings {
-    private static final String CLONE_HINT =
-            "two machines use one agent.json. Stop the agent on the clone, and give it an empty data"
-                    + " directory, its own address and empty disks; if the refused machine is the original, then restart its agent";
+    private static final String SAME_ADDRESS_HINT =
+            "two machines use one data IP, as after cloning. Stop the agent on the machine that should not have it, and keep the files"
+                    + " on its disks: they may be the only copy. Then follow docs/operating/node-addresses.md";
 
     private DirectoryFindings() {}
 
@@ -67,7 +67,7 @@ final class DirectoryFindings {
                 Level.WARN,
                 Figures.count(all.size(), "chunk") + what,
                 all,
-                kind == DiskFault.DUPLICATE ? CLONE_HINT : code.hint(),
+                kind == DiskFault.DUPLICATE ? SAME_ADDRESS_HINT : code.hint(),
                 null));
     }
 

@@ -108,7 +108,7 @@ public enum HealthCode {
             Level.WARN),
     CHUNK_DUPLICATE(
             "A disk is refused because it has the id of a chunk that is running at another address, or on another machine with the same address.",
-            "stop the daemon of the copied disk, and wipe that disk; a disk that was just moved is accepted once its old address times out",
+            "a disk that was just moved is accepted once its old address times out. Otherwise take the refused disk out of its daemon's configuration, and keep its files: they may be the only copy. See docs/operating/node-addresses.md",
             Level.WARN),
     DISK_UNRESPONSIVE(
             "Reads or writes do not complete. The chunks receive no new data; one that cannot be read is declared lost after `RECOVER_DELAY_MS`.",

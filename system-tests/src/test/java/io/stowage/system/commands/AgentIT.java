@@ -122,7 +122,7 @@ class AgentIT {
             assumeFalse(output.contains("unshare"), () -> "no network namespaces here: " + output);
 
             assertThat(status).isEqualTo(ExitCode.FAILED);
-            assertThat(output).contains("this machine has no externally reachable address yet");
+            assertThat(output).contains("it has no route to 192.0.2.9", "--data-ip");
             assertThat(scratch.resolve("agent").resolve("agent.json")).doesNotExist();
         }
     }

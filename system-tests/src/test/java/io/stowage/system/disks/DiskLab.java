@@ -39,6 +39,7 @@ final class DiskLab implements AutoCloseable {
     private final List<String> operator;
     private final Process namespace;
     private final List<ServerProcess> agents = new ArrayList<>();
+    private final List<Process> daemons = new ArrayList<>();
     private final int firstPort = FreePorts.inARow(PORTS);
 
     /** {@code operator} holds the options with which commands reach the server. */
@@ -109,17 +110,23 @@ final class DiskLab implements AutoCloseable {
                 disk -> args.addAll(List.of("--chunk-dir", root.resolve(disk).toString())));
         args.addAll(List.of(options));
         agents.add(ServerProcess.startThrough(
-                List.of(
-                        "nsenter",
-                        "-m",
-                        "-t",
-                        "" + namespace.pid(),
-                        "--wd=.",
-                        "setpriv",
-                        "--bounding-set=-all",
-                        "--inh-caps=-all"),
-                args.toArray(String[]::new)));
+                inside("setpriv", "--bounding-set=-all", "--inh-caps=-all"), args.toArray(String[]::new)));
         return agents.getLast();
+    }
+
+    /** Returns the beginning of a command line that runs a wrapper in the lab's namespace. */
+    List<String> inside(final String... wrapper) {
+        return Stream.concat(Stream.of("nsenter", "-m", "-t", "" + namespace.pid(), "--wd=."), Stream.of(wrapper))
+                .toList();
+    }
+
+    /** Runs a command, such as a FUSE file system, until the lab is closed. */
+    void daemon(final String command) throws IOException {
+        daemons.add(script("exec " + command).discardOutput().start());
+    }
+
+    int firstPort() {
+        return firstPort;
     }
 
     Cli.Result run(final String... args) {
@@ -191,5 +198,6 @@ final class DiskLab implements AutoCloseable {
         namespace.getOutputStream().close();
         namespace.onExit().join();
         CloseHelper.closeAll(agents);
+        daemons.forEach(daemon -> daemon.destroyForcibly().onExit().join());
     }
 }

@@ -18,7 +18,9 @@ public record AgentSettings(
         List<Path> chunkDirectories,
         List<Path> performanceDirectories,
         boolean areDirectoriesExplicit,
-        boolean probesWrites) {
+        boolean probesWrites,
+        ExpectedMounts mounts,
+        SpaceStatements space) {
     private static final int CHUNKS_MAX = 256;
 
     /** The node's identity and location. An empty name or address is detected on the machine. */

@@ -15,8 +15,10 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -78,6 +80,7 @@ public final class ChunkAgent implements AutoCloseable {
     private Health health = Health.INITIALIZING;
     private Fault fault = Fault.NONE;
     private String refusal = "";
+    private final Set<String> loggedSpaceNotes = new HashSet<>();
     private ResultCode stoppedBy = ResultCode.OK;
     private long incarnation;
     private long ackCount;
@@ -102,7 +105,7 @@ public final class ChunkAgent implements AutoCloseable {
         this.channels = channels;
         this.node = node;
         incarnation = plan.state().incarnation();
-        disks = new ChunkDisks(ChunkDisks.FSTAB, plan.state().dataIp());
+        disks = new ChunkDisks(plan.settings().mounts(), plan.state().dataIp());
         directory = new ChunkDirectory(site, disks)
                 .intervalNs(plan.keepAliveIntervalNs())
                 .writeProbe(plan.settings().probesWrites())
@@ -156,7 +159,7 @@ public final class ChunkAgent implements AutoCloseable {
                             ? "another agent has started with the same data directory"
                             : "refused, WRONG_CLUSTER: " + site().directory() + " has data of cluster "
                                     + Objects.requireNonNull(identity).clusterId()
-                                    + ", but this server belongs to another; connect to that cluster, or empty the directory; trying again");
+                                    + ", but this server belongs to another; connect to that cluster, or use another directory; trying again");
         }
         if (isGone() || isFenced) {
             ackCount = 0;
@@ -220,7 +223,28 @@ public final class ChunkAgent implements AutoCloseable {
             node.onChange(site());
         }
         updateFault();
+        logSpaceNote();
         return checks;
+    }
+
+    /** Logs each reason once, because a limit that barely applies can come and go. */
+    private void logSpaceNote() {
+        if (!spaceNote().isEmpty() && loggedSpaceNotes.add(spaceNote())) {
+            LOGGER.info(
+                    "chunk {} at {} {}, so it offers less than df shows; if that is wrong, see agent.separate-space and agent.shared-space",
+                    chunk(),
+                    site().directory(),
+                    spaceNote());
+        }
+    }
+
+    /** Returns why the chunk offers less than its file system suggests, or an empty string if it does not. */
+    public String spaceNote() {
+        return directory.spaceNote();
+    }
+
+    void statements(final SpaceStatements stated) {
+        directory.statements(stated);
     }
 
     private void updateFault() {
@@ -228,7 +252,8 @@ public final class ChunkAgent implements AutoCloseable {
         if (isFenced) {
             fault = new Fault(
                     DiskFault.DUPLICATE,
-                    "refused on " + plan.nodeName() + ": another agent took over this chunk at the same address");
+                    "refused on " + plan.nodeName() + ": another agent took over this chunk at the same address"
+                            + (plan.hasBridgeAddress() ? ", that of a container bridge" : ""));
         } else if ((directory.isMissing() || site().isNew()) && node.mayBeClone()) {
             fault = node.cloneFault();
         } else {

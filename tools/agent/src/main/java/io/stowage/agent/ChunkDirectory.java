@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A chunk that cannot be written receives no new data, and one that cannot be read sends no keepalives. Both return
  * automatically. A missing disk is reported with {@link ChunkClient#diskGone}, and needs a new client once it
- * {@linkplain #isPresent is present} again. The directories of one process that share a file system divide its space.
+ * {@linkplain #isPresent is present} again. The directories of one process divide the space that they share, as on one
+ * file system or ZFS pool.
  *
  * <p>Its checks are periodic, so also pass each request through {@link ChunkClient#withOwnDisk}.
  *
@@ -67,6 +68,8 @@ public final class ChunkDirectory implements AutoCloseable {
     private boolean probesWrites = true;
     private ChunkProbe additions = _ -> {};
     private Consumer<String> log = _ -> {};
+    private SpaceStatements statements = SpaceStatements.NONE;
+    private String spaceNote = "";
 
     private volatile ChunkSite site;
     private volatile DirectoryCheck last = DirectoryCheck.PENDING;
@@ -99,10 +102,11 @@ public final class ChunkDirectory implements AutoCloseable {
     /**
      * Prepares to measure a directory, which by default offers all its space in the CAPACITY tier.
      *
-     * @param directory the chunk's directory. It is created if necessary, unless fstab lists an unmounted disk for it.
+     * @param directory the chunk's directory. It is created if necessary, unless fstab or a systemd mount unit names
+     *     an unmounted disk for it.
      */
     public ChunkDirectory(final Path directory) {
-        this(new ChunkSite(0, directory.toAbsolutePath().normalize(), 0), new ChunkDisks(ChunkDisks.FSTAB, ""));
+        this(new ChunkSite(0, directory.toAbsolutePath().normalize(), 0), new ChunkDisks(ExpectedMounts.DEFAULT, ""));
     }
 
     ChunkDirectory(final ChunkSite site, final ChunkDisks disks) {
@@ -215,6 +219,15 @@ public final class ChunkDirectory implements AutoCloseable {
     /** {@return a one-line description of the directory's fault, or an empty string if none is known} */
     public String problem() {
         return fault.text();
+    }
+
+    /**
+     * Explains a capacity that is lower than the directory's file system suggests, as in "shares ZFS pool tank with 2 other chunks".
+     *
+     * @return the reason at the last measurement, or an empty string if there is none.
+     */
+    public String spaceNote() {
+        return spaceNote;
     }
 
     /** Stops measuring, without waiting for a hung call. The client stays open. */
@@ -355,7 +368,7 @@ public final class ChunkDirectory implements AutoCloseable {
                 mounted = new Mounted(
                         disk,
                         nowNs,
-                        new SiteMeter(path, disk),
+                        new SiteMeter(path, disk, statements),
                         new DiskWatchdog(path, disk.mount(), probesWrites, log, nowNs));
                 site = site.withIdentity(site.chunk(), disk.mount().mountPoint().toString());
             }
@@ -418,6 +431,7 @@ public final class ChunkDirectory implements AutoCloseable {
         final SiteMeter.Measured space = disk.space()
                 .measure(site.capacityBytes(), suppliedThinBytes.isEmpty() || suppliedThinBytes.size() < offers.size());
         site = site.withCapacity(space.capacityBytes());
+        spaceNote = space.note();
         long leftBytes = space.capacityBytes();
         for (final Tier tier : offers.isEmpty() ? Set.of(site.tier()) : offers.keySet()) {
             final Offer offer = offers.get(tier);
@@ -446,6 +460,15 @@ public final class ChunkDirectory implements AutoCloseable {
     /** Sets the receiver of informational messages, which any thread may call. */
     ChunkDirectory log(final Consumer<String> receiver) {
         log = receiver;
+        return this;
+    }
+
+    /** Sets what the operator states about shared space. It may change at any time. */
+    ChunkDirectory statements(final SpaceStatements stated) {
+        statements = stated;
+        if (mounted != null) {
+            mounted.space().statements(stated);
+        }
         return this;
     }
 

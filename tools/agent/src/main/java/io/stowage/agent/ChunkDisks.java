@@ -2,8 +2,8 @@ package io.stowage.agent;
 
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.probe.FileSystemProbe;
-import io.stowage.probe.Fstab;
 import io.stowage.probe.KernelRoots;
+import io.stowage.probe.SpaceProbe;
 import io.stowage.probe.TimedRead;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,14 +25,14 @@ final class ChunkDisks {
     static final String LOST_AND_FOUND = "lost+found";
 
     static final FileSystemProbe FILE_SYSTEMS = new FileSystemProbe(KernelRoots.live(), 0);
-    static final Path FSTAB = Path.of("/etc/fstab");
+    static final SpaceProbe SPACE = new SpaceProbe(KernelRoots.live());
 
-    private final Path fstab;
+    private final ExpectedMounts mounts;
     private final String dataIp;
 
     /** With an empty {@code dataIp}, a new chunk accepts any identity file. */
-    ChunkDisks(final Path fstab, final String dataIp) {
-        this.fstab = fstab;
+    ChunkDisks(final ExpectedMounts mounts, final String dataIp) {
+        this.mounts = mounts;
         this.dataIp = dataIp;
     }
 
@@ -140,12 +140,12 @@ final class ChunkDisks {
                 : missing(directory + " has files, but no chunk identity file (" + ChunkIdentity.FILE + ')');
     }
 
-    /** Returns the mount point at which the directory's disk was, or should be according to fstab, if nothing is mounted there. */
-    private @Nullable Path unmounted(final ChunkSite site, final boolean usesFstab) throws IOException {
+    /** Returns the mount point at which the directory's disk was, or is expected, if nothing is mounted there. */
+    private @Nullable Path unmounted(final ChunkSite site, final boolean usesExpected) throws IOException {
         final Path directory = resolved(site.directory());
         final Path actual = FILE_SYSTEMS.read(existingPart(directory)).mountPoint();
         final List<Path> expected = new ArrayList<>(List.of(Path.of(site.mountPoint())));
-        for (final Path listed : usesFstab ? Fstab.mountPoints(fstab) : List.<Path>of()) {
+        for (final Path listed : usesExpected ? mounts.mountPoints(site.directory()) : List.<Path>of()) {
             // Other entries are not resolved, because their disks may hang.
             if ((directory.startsWith(listed) || site.directory().startsWith(listed))
                     && directory.startsWith(resolved(listed))) {

@@ -7,10 +7,12 @@ import io.stowage.probe.FileStatus;
 import io.stowage.probe.FileSystemKind;
 import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.FileSystemSpace;
+import io.stowage.probe.SpaceLimit;
 import io.stowage.probe.linux.Statx.Inode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +34,39 @@ record DirectoryCheck(
     /** Reading the mount table costs more than the rest of a check. */
     private static final long MOUNT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** A directory's inode and file system. {@code mount} was read at {@code mountReadNs}. */
-    record Disk(Inode root, FileSystemReport mount, long mountReadNs, FileSystemSpace space, boolean hasThin) {
+    /** Limits are read again early if the free space has changed by more than the smallest of them divided by this number. */
+    private static final int LIMIT_DRIFT_DIVISOR = 64;
+
+    /** How long the known structure of a ZFS pool is kept while its command fails, as it may on a busy machine. */
+    private static final long KEEP_LIMITS_NS = TimeUnit.MINUTES.toNanos(5);
+
+    /** A directory's inode and file system. {@code mount} and {@code limits} were read at {@code mountReadNs}. */
+    record Disk(
+            Inode root,
+            FileSystemReport mount,
+            List<SpaceLimit> limits,
+            long mountReadNs,
+            FileSystemSpace space,
+            boolean hasThin) {
+        long usedBytes() {
+            return Math.max(0, space.totalBytes() - space.freeBytes());
+        }
+
+        private Disk with(final FileSystemSpace now) {
+            return new Disk(root, mount, limits, mountReadNs, now, hasThin);
+        }
+
+        private boolean haveLimitsDrifted(final FileSystemSpace now) {
+            final long driftBytes =
+                    Math.abs(now.availableBytes() - limits.getFirst().bytes());
+            return limits.size() > 1
+                    && limits.stream().anyMatch(limit -> driftBytes > limit.bytes() / LIMIT_DRIFT_DIVISOR);
+        }
+
+        private boolean knowsPool() {
+            return limits.stream().noneMatch(limit -> limit.kind() == SpaceLimit.Kind.VISIBLE);
+        }
+
         boolean isAt(final Inode other) {
             return root.isSameFile(other) && root.isSameMount(other);
         }
@@ -58,14 +91,7 @@ record DirectoryCheck(
             }
             // The directory is still the one that was identified. Measuring it needs neither access to it nor a file
             // descriptor.
-            final Disk now = Fault.isExhaustion(e)
-                    ? new Disk(
-                            disk.root(),
-                            disk.mount(),
-                            disk.mountReadNs(),
-                            ChunkDisks.FILE_SYSTEMS.space(directory),
-                            disk.hasThin())
-                    : measure(directory);
+            final Disk now = Fault.isExhaustion(e) ? measureWithoutOpening(disk, directory) : measure(directory);
             return new DirectoryCheck(
                     presence, identity, (Fault.isExhaustion(e) ? fault : faultOf(now, directory)).or(own), now);
         }
@@ -89,14 +115,32 @@ record DirectoryCheck(
         return new DirectoryCheck(Presence.PRESENT, found.identity(), faultOf(now, directory), now);
     }
 
+    /** Reading a quota may need a file descriptor, so a directory with further limits keeps its last figures. */
+    private static Disk measureWithoutOpening(final Disk last, final Path directory) throws IOException {
+        return last.limits().size() == 1 ? last.with(ChunkDisks.FILE_SYSTEMS.space(directory)) : last;
+    }
+
     private Disk measure(final Path directory) throws IOException {
-        final FileSystemSpace space = ChunkDisks.FILE_SYSTEMS.space(directory);
-        final boolean hasThin = Files.isDirectory(directory.resolve(DirectoryScanner.THIN));
         final Inode root = FileStatus.of(directory);
         final long nowNs = System.nanoTime();
-        return disk != null && disk.isAt(root) && nowNs - disk.mountReadNs() < MOUNT_INTERVAL_NS
-                ? new Disk(root, disk.mount(), disk.mountReadNs(), space, hasThin)
-                : new Disk(root, ChunkDisks.FILE_SYSTEMS.read(directory), nowNs, space, hasThin);
+        final Disk last = disk != null && disk.isAt(root) ? disk : null;
+        final boolean isRecent = last != null && nowNs - last.mountReadNs() < MOUNT_INTERVAL_NS;
+        final FileSystemReport mount =
+                last != null && isRecent ? last.mount() : ChunkDisks.FILE_SYSTEMS.read(directory);
+        final FileSystemSpace space = ChunkDisks.SPACE.space(directory, mount);
+        final boolean hasThin = Files.isDirectory(directory.resolve(DirectoryScanner.THIN));
+        final Inode after = FileStatus.of(directory);
+        if (!after.isSameFile(root) || !after.isSameMount(root)) {
+            // The figures may be those of either disk.
+            return measure(directory);
+        }
+        if (last != null && isRecent && !last.haveLimitsDrifted(space)) {
+            return new Disk(root, mount, last.limits(), last.mountReadNs(), space, hasThin);
+        }
+        final Disk now = new Disk(root, mount, ChunkDisks.SPACE.limits(directory, mount, space), nowNs, space, hasThin);
+        return last != null && last.knowsPool() && !now.knowsPool() && nowNs - last.mountReadNs() < KEEP_LIMITS_NS
+                ? new Disk(root, mount, last.limits(), last.mountReadNs(), space, hasThin)
+                : now;
     }
 
     /** Returns a fault that affects every user, and that is evident without a write. */

@@ -67,7 +67,7 @@ final class DirectoryScanner {
             walk.list(directory, false);
             final long availableBytes = Math.min(
                     disk.space().availableBytes(),
-                    ChunkDisks.FILE_SYSTEMS.space(directory).availableBytes());
+                    ChunkDisks.SPACE.space(directory, disk.mount()).availableBytes());
             return disk.isAt(FileStatus.of(directory))
                     ? Optional.of(new Usage(walk.ownBytes, walk.thinBytes, availableBytes, walk.fileCount, walk.fault))
                     : Optional.empty();

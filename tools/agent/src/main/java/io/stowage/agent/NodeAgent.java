@@ -5,6 +5,7 @@ import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.codecs.DiskFault;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.KernelRoots;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,9 +83,16 @@ public final class NodeAgent implements AutoCloseable {
             final AgentSettings settings, final Path dataDirectory, final AgentConnection connection) {
         final SitePlanner planner =
                 new SitePlanner(new FileSystemProbe(KernelRoots.live(), ANSWER_LIMIT_NS), dataDirectory);
-        final NodePlan plan = NodePlan.make(settings, dataDirectory, planner, connection.isToThisMachine());
+        final NodePlan plan = NodePlan.make(settings, dataDirectory, planner, connection);
         final NodeAgent agent = new NodeAgent(dataDirectory, planner, plan, connection);
         plan.state().sites().forEach(site -> agent.chunks.add(agent.chunk(site)));
+        agent.warnOfUnusedStatements();
+        final Path hostConfiguration = settings.mounts().configuration();
+        if (!Files.isDirectory(hostConfiguration)) {
+            LOGGER.warn(
+                    "there is no directory {}, so the host's fstab and mount units are unknown; check agent.host-root",
+                    hostConfiguration);
+        }
         return agent;
     }
 
@@ -93,7 +101,15 @@ public final class NodeAgent implements AutoCloseable {
                 .<Supplier<SessionContext>>map(
                         channel -> () -> connection.sessions().get().channel(channel))
                 .toList();
-        return new ChunkAgent(site, plan, channels, this);
+        final ChunkAgent chunk = new ChunkAgent(site, plan, channels, this);
+        chunk.statements(settings.space());
+        return chunk;
+    }
+
+    private void warnOfUnusedStatements() {
+        for (final Path path : settings.space().unused(state.sites())) {
+            LOGGER.warn("agent.shared-space or agent.separate-space names {}, but no chunk is at or below it", path);
+        }
     }
 
     /** Runs one iteration of the agent's loop, and returns the amount of work done; 0 if idle. */
@@ -199,6 +215,7 @@ public final class NodeAgent implements AutoCloseable {
                             && chunk.site().tier() == site.tier())
                     .findFirst()
                     .orElseGet(() -> chunk(site));
+            agent.statements(settings.space());
             dropped.remove(agent);
             chunks.add(agent);
             if (paths != null && !knownPorts.contains(site.port())) {
@@ -206,6 +223,7 @@ public final class NodeAgent implements AutoCloseable {
             }
         }
         state = state.with(chunks.stream().map(ChunkAgent::site).toList());
+        warnOfUnusedStatements();
         for (final ChunkAgent chunk : dropped) {
             LOGGER.info(
                     "chunk {} is no longer served at {}",

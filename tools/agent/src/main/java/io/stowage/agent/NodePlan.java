@@ -6,16 +6,21 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Determines the address and chunks with which this machine registers, from the saved state, the settings and the
  * detected hardware.
  */
 final class NodePlan {
+    private static final Logger LOGGER = LoggerFactory.getLogger(NodePlan.class);
+
     private final AgentSettings settings;
     private final AgentState state;
     private final String nodeName;
     private final String loadError;
+    private final boolean hasBridgeAddress;
 
     private NodePlan(
             final AgentSettings settings, final AgentState state, final String nodeName, final String loadError) {
@@ -23,18 +28,15 @@ final class NodePlan {
         this.state = state;
         this.nodeName = nodeName;
         this.loadError = loadError;
+        hasBridgeAddress = LocalNetwork.bridgeOf(state.dataIp()).isPresent();
     }
 
-    /**
-     * Determines this node's address and chunk directories.
-     *
-     * @param isServerHere whether the server runs on this machine, so that a detected loopback address is acceptable.
-     */
+    /** Determines this node's address and chunk directories. */
     static NodePlan make(
             final AgentSettings settings,
             final Path dataDirectory,
             final SitePlanner planner,
-            final boolean isServerHere) {
+            final AgentConnection connection) {
         AgentState before;
         String loadError = "";
         try {
@@ -43,19 +45,7 @@ final class NodePlan {
             before = fromDisks(settings, planner).orElseThrow(() -> damaged);
             loadError = String.valueOf(damaged.getMessage());
         }
-        final String configured = settings.node().dataIp();
-        // Never change a saved address automatically: early during boot, the default route may lead to another network.
-        final String ip =
-                !configured.isEmpty() ? configured : before.dataIp().isEmpty() ? DataAddress.find() : before.dataIp();
-        if (ip.equals(DataAddress.LOOPBACK)
-                && configured.isEmpty()
-                && before.dataIp().isEmpty()
-                && !isServerHere) {
-            // Refuse, because the loopback address would be saved permanently.
-            throw new AgentException(
-                    "this machine has no externally reachable address yet; start the agent once its network is"
-                            + " up, or specify the address with --data-ip");
-        }
+        final String ip = address(settings, before, connection);
         final AgentState known =
                 new AgentState(ip, before.sites(), before.incarnation(), before.formerPorts(), before.nodeName());
         final int firstPort = settings.firstPort();
@@ -78,12 +68,12 @@ final class NodePlan {
         // The incarnation increases with each start, even if the clock was set back.
         final long incarnation = Math.max(before.incarnation() + 1, System.currentTimeMillis());
         final String name = nodeName(settings, ip);
-        // Another name at an address that this machine does not have suggests a clone. The saved name stays until that
-        // is disproved.
+        // Another name at an address that does not identify this machine suggests a clone. The saved name stays until
+        // that is disproved.
         final boolean mayBeClone = !before.nodeName().isEmpty()
                 && ip.equals(before.dataIp())
                 && !sites.stream().allMatch(ChunkSite::isNew)
-                && !DataAddress.isOwn(ip);
+                && (!LocalNetwork.isOwn(ip) || LocalNetwork.bridgeOf(ip).isPresent());
         return new NodePlan(
                 settings,
                 new AgentState(
@@ -97,12 +87,34 @@ final class NodePlan {
                 loadError);
     }
 
+    private static String address(
+            final AgentSettings settings, final AgentState before, final AgentConnection connection) {
+        if (!settings.node().dataIp().isEmpty()) {
+            return settings.node().dataIp();
+        }
+        // Never change a saved address automatically: early during boot, the routes may lead to another network.
+        if (!before.dataIp().isEmpty()) {
+            LocalNetwork.bridgeOf(before.dataIp())
+                    .ifPresent(bridge -> LOGGER.warn(
+                            "this node's saved address {} belongs to the container bridge {}, so other machines may have it too;"
+                                    + " set agent.data-ip to this machine's own address and restart the agent, which keeps its chunks and their data",
+                            before.dataIp(),
+                            bridge));
+            return before.dataIp();
+        }
+        final AddressChoice.Chosen chosen =
+                new AddressChoice(LocalNetwork.INSTANCE).choose(connection.serverHosts(), connection.listenerHosts());
+        LOGGER.info("this node's address is {}, because {}; agent.data-ip changes it", chosen.ip(), chosen.reason());
+        return chosen.ip();
+    }
+
     /** Returns a substitute for a damaged state, if a configured directory has an identity file with this machine's address. */
     private static Optional<AgentState> fromDisks(final AgentSettings settings, final SitePlanner planner) {
         return planner.identities(settings.directories().all()).values().stream()
                 .map(found -> found.identity().ip())
-                .filter(ip ->
-                        ip.equals(settings.node().dataIp()) || ip.equals(DataAddress.LOOPBACK) || DataAddress.isOwn(ip))
+                .filter(ip -> ip.equals(settings.node().dataIp())
+                        || ip.equals(AddressChoice.LOOPBACK)
+                        || LocalNetwork.isOwn(ip))
                 .findFirst()
                 .map(ip -> new AgentState(ip, List.of(), 0));
     }
@@ -156,6 +168,10 @@ final class NodePlan {
     /** Returns why the saved state could not be read; empty if it could. */
     String loadError() {
         return loadError;
+    }
+
+    boolean hasBridgeAddress() {
+        return hasBridgeAddress;
     }
 
     String nodeName() {

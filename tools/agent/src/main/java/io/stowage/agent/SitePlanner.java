@@ -1,6 +1,6 @@
 package io.stowage.agent;
 
-import static io.stowage.agent.SiteMeter.identity;
+import static io.stowage.probe.SpaceProbe.keyOf;
 
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.probe.FileStatus;
@@ -294,15 +294,13 @@ final class SitePlanner {
 
     private static void add(
             final Map<String, Candidate> found, final FileSystemReport report, final Path parentDirectory) {
-        found.putIfAbsent(identity(report), new Candidate(identity(report), parentDirectory, available(report)));
+        found.putIfAbsent(keyOf(report), new Candidate(keyOf(report), parentDirectory, available(report)));
     }
 
     private Map<String, Integer> counts(final List<ChunkSite> sites) {
         final Map<String, Integer> counts = new HashMap<>();
         for (final ChunkSite site : sites) {
-            probe.of(site.directory())
-                    .toOptional()
-                    .ifPresent(report -> counts.merge(identity(report), 1, Integer::sum));
+            probe.of(site.directory()).toOptional().ifPresent(report -> counts.merge(keyOf(report), 1, Integer::sum));
         }
         return counts;
     }

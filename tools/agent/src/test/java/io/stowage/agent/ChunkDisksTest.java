@@ -21,7 +21,7 @@ class ChunkDisksTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private final ChunkDisks disks = new ChunkDisks(ChunkDisks.FSTAB, IP);
+    private final ChunkDisks disks = new ChunkDisks(ExpectedMounts.DEFAULT, IP);
     private ChunkSite site = new ChunkSite(10201, directory, 0);
 
     @BeforeEach
@@ -40,12 +40,11 @@ class ChunkDisksTest {
         final Path root = site.directory();
         final Path mountPoint = Files.createDirectory(root.resolve("disk 1"));
         final Path link = Files.createSymbolicLink(root.resolve("link"), mountPoint);
-        final ChunkDisks withFstab = new ChunkDisks(
-                Files.writeString(
-                        root.resolve("fstab"),
-                        "#/dev/a " + root + "/plain xfs\r\n\r\n  UUID=1\t" + root
-                                + "/disk\\0401/ xfs nofail 0 0\r\n/dev/b none swap\n/dev/c / ext4"),
-                IP);
+        Files.writeString(
+                Files.createDirectory(root.resolve("etc")).resolve("fstab"),
+                "#/dev/a " + root + "/plain xfs\r\n\r\n  UUID=1\t" + root
+                        + "/disk\\0401/ xfs nofail 0 0\r\n/dev/b none swap\n/dev/c / ext4");
+        final ChunkDisks withFstab = new ChunkDisks(new ExpectedMounts(root, false), IP);
 
         for (final Path path : List.of(mountPoint, mountPoint.resolve("chunk"), link.resolve("a/b"))) {
             assertThat(withFstab.check(new ChunkSite(10202, path, 0)).text())
@@ -57,6 +56,37 @@ class ChunkDisksTest {
                         .presence())
                 .isEqualTo(Presence.PRESENT);
         assertThat(root.resolve("plain")).isDirectory();
+    }
+
+    @Test
+    void shouldWaitForTheDiskOfAnEnabledMountUnit() throws IOException {
+        final Path root = site.directory();
+        final Path units = Files.createDirectories(root.resolve("etc/systemd/system/local-fs.target.wants"));
+        final String prefix = root.toString().substring(1).replace("-", "\\x2d").replace('/', '-');
+        // The link's target does not exist in a container.
+        Files.createSymbolicLink(units.resolve(prefix + "-disk\\x2d1.mount"), Path.of("/absent"));
+        Files.createFile(units.resolveSibling(prefix + "-disabled.mount"));
+        final ChunkDisks withUnits = new ChunkDisks(new ExpectedMounts(root, false), IP);
+
+        assertThat(withUnits
+                        .check(new ChunkSite(10202, root.resolve("disk-1/chunk"), 0))
+                        .text())
+                .isEqualTo("nothing is mounted at " + root.resolve("disk-1"));
+        assertThat(withUnits
+                        .check(new ChunkSite(10202, root.resolve("disabled"), 0))
+                        .presence())
+                .isEqualTo(Presence.PRESENT);
+    }
+
+    @Test
+    void shouldRequireAMountPointOnlyOfANewChunk() throws IOException {
+        final ChunkDisks strict = new ChunkDisks(new ExpectedMounts(site.directory(), true), IP);
+        final Path bare = Files.createDirectory(site.directory().resolve("bare"));
+
+        assertThat(strict.check(new ChunkSite(10202, bare, 0)).text()).isEqualTo("nothing is mounted at " + bare);
+        assertThat(strict.check(new ChunkSite(10202, Path.of("/proc"), 0)).presence())
+                .isEqualTo(Presence.PRESENT);
+        assertThat(strict.check(site).presence()).isEqualTo(Presence.PRESENT);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.probe.FileStatus;
 import io.stowage.probe.FileSystemSpace;
+import io.stowage.probe.SpaceLimit;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ class SpaceEstimateTest {
     }
 
     private SiteMeter scanned(final int usedMib) throws IOException {
-        final SiteMeter meter = new SiteMeter(directory, disk(usedMib));
+        final SiteMeter meter = new SiteMeter(directory, disk(usedMib), SpaceStatements.NONE);
         for (meter.update(disk(usedMib), 0); !meter.isScanned(); meter.poll()) {
             pause();
         }
@@ -94,6 +95,7 @@ class SpaceEstimateTest {
         return new DirectoryCheck.Disk(
                 FileStatus.of(directory),
                 ChunkDisks.FILE_SYSTEMS.read(directory),
+                List.of(new SpaceLimit("given", SpaceLimit.Kind.FREE, free)),
                 0,
                 new FileSystemSpace(TOTAL, free, free, 0, 0),
                 true);

@@ -2,6 +2,7 @@ package io.stowage.tools.agent;
 
 import io.stowage.agent.AgentConnection;
 import io.stowage.agent.AgentSettings;
+import io.stowage.agent.ExpectedMounts;
 import io.stowage.agent.NodeAgent;
 import io.stowage.codecs.Role;
 import io.stowage.common.config.Settings;
@@ -9,7 +10,10 @@ import io.stowage.common.connect.ServerConnection;
 import io.stowage.probe.FileSystemProbe;
 import io.stowage.probe.KernelRoots;
 import io.stowage.server.config.Key;
+import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.driver.UdpEndpoint;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +50,8 @@ public final class AgentOptions {
     @Option(
             names = "--data-ip",
             paramLabel = "IP",
-            description = "Data IP of this node. Default: the previous one; on first start, that of the default route.")
+            description =
+                    "Data IP of this node. Default: the previous one; on first start, the one that reaches the server.")
     private @Nullable String dataIp;
 
     @Option(names = "--node-name", paramLabel = "NAME", description = "Name of this node. Default: the host name.")
@@ -82,7 +87,8 @@ public final class AgentOptions {
                 directory,
                 new AgentConnection(
                         connection.serverName(),
-                        connection.isToThisMachine(),
+                        connection.serverHosts(),
+                        () -> listenerHosts(configuration),
                         connection::chunkChannels,
                         () -> connection.newSession(Role.CHUNK).secretSupplier(secret)));
     }
@@ -113,7 +119,23 @@ public final class AgentOptions {
                 directories(chunkDirectories, settings, Key.AGENT_CHUNK_DIRECTORIES),
                 directories(performanceDirectories, settings, Key.AGENT_PERFORMANCE_DIRECTORIES),
                 !chunkDirectories.isEmpty(),
-                settings.isTrue(Key.AGENT_WRITE_PROBE));
+                settings.isTrue(Key.AGENT_WRITE_PROBE),
+                new ExpectedMounts(
+                        Path.of("/").resolve(settings.string(Key.AGENT_HOST_ROOT)),
+                        settings.isTrue(Key.AGENT_REQUIRE_MOUNT_POINTS)),
+                SpaceSettings.read(settings));
+    }
+
+    /** A server on this machine shares the agent's configuration. */
+    private static List<String> listenerHosts(final Settings server) {
+        final List<String> hosts = new ArrayList<>();
+        if (!server.string(Key.TLS_ENDPOINT).isEmpty()) {
+            hosts.add(TlsEndpoint.parse(server.string(Key.TLS_ENDPOINT)).host());
+        }
+        if (!server.string(Key.SERVER_ENDPOINT).isEmpty()) {
+            hosts.add(UdpEndpoint.parse(server.string(Key.SERVER_ENDPOINT)).host());
+        }
+        return hosts;
     }
 
     private static List<Path> directories(final List<Path> given, final Settings settings, final Key key) {

@@ -140,6 +140,7 @@ public final class Up implements Runnable {
                     + Text.bytes(chunk.site().capacityBytes()) + "  "
                     + chunk.site().directory() + "  ("
                     + chunk.fileSystemName() + ")"
+                    + (chunk.spaceNote().isEmpty() ? "" : "  " + chunk.spaceNote())
                     + (chunk.problem().isEmpty() ? "" : "  " + chunk.problem()));
         }
         final String dir =

@@ -256,9 +256,9 @@ public final class ServerConnection implements AutoCloseable {
         return target.name();
     }
 
-    /** Returns whether the server is reached through shared memory or loopback. */
-    public boolean isToThisMachine() {
-        return target.aeronDirectory() != null || target.isLoopback();
+    /** Returns the host of the server, or those of the members; none for shared memory. */
+    public List<String> serverHosts() {
+        return target.hosts();
     }
 
     /** Converts a client failure to a user-facing exception that names the server which refused or did not respond. */

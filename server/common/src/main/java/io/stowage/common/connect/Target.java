@@ -11,11 +11,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Target(String channel, @Nullable String aeronDirectory, String name, Path directory) {
     private static final String IPC = "ipc";
+    private static final Pattern AERON_ENDPOINT = Pattern.compile("[?|]endpoint=([^|]+)");
 
     /**
      * Returns the channel on which the server accepts datagrams from chunks; null if there is none, as for IPC, TLS, or
@@ -77,29 +79,18 @@ public record Target(String channel, @Nullable String aeronDirectory, String nam
         return new Target("tls:" + endpoints, null, endpoints, directory);
     }
 
-    /** Returns whether all of the target's hosts are loopback addresses. */
-    boolean isLoopback() {
+    /** Returns the host of the server, or those of the members; none for shared memory. */
+    List<String> hosts() {
         if (ServerChannel.isTls(channel)) {
             return Arrays.stream(name.split(","))
-                    .allMatch(endpoint -> isLoopback(TlsEndpoint.parse(endpoint).host()));
+                    .map(endpoint -> TlsEndpoint.parse(endpoint).host())
+                    .toList();
         }
-        final String prefix = "aeron:udp?endpoint=";
         if (ServerChannel.isCluster(channel)) {
-            return MemberEndpoints.parse(channel.substring(channel.indexOf(':') + 1))
-                    .areLoopback();
+            return udpEndpoints(channel).stream().map(HostPort::host).toList();
         }
-        if (!channel.startsWith(prefix)) {
-            return false;
-        }
-        return isLoopback(HostPort.beforePort(channel.substring(prefix.length())));
-    }
-
-    private static boolean isLoopback(final String host) {
-        try {
-            return InetAddress.getByName(host).isLoopbackAddress();
-        } catch (final UnknownHostException elsewhere) {
-            return false;
-        }
+        final Matcher endpoint = AERON_ENDPOINT.matcher(channel);
+        return endpoint.find() ? List.of(HostPort.beforePort(endpoint.group(1))) : List.of();
     }
 
     /**
