@@ -25,6 +25,7 @@ public enum FileSystemKind {
             "afs",
             "9p",
             "virtiofs",
+            "fuse",
             "lustre",
             "gpfs",
             "beegfs",

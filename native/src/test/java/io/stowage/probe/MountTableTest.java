@@ -115,6 +115,7 @@ final class MountTableTest {
         "zfs, LOCAL",
         "nfs4, REMOTE",
         "virtiofs, REMOTE",
+        "fuse, REMOTE",
         "fuse.glusterfs, REMOTE",
         "fuse.lxcfs, PSEUDO",
         "overlay, LAYERED",

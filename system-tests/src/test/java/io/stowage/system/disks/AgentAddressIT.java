@@ -72,7 +72,7 @@ class AgentAddressIT {
 
         agent("n1", "[fd57::1]").await("is HEALTHY");
 
-        assertThat(lab.run("node", "list").out()).contains("fd57::11");
+        assertThat(lab.run("node", "list").out()).contains("fd57:0:0:0:0:0:0:11");
     }
 
     @Test

@@ -85,7 +85,7 @@ class SharedSpaceIT {
         lab.shell("mkdir source device; mount -t tmpfs -o size=4000m none source; mkdir source/a source/b;"
                 + " mount -t tmpfs -o size=500m none source/a; mount -t tmpfs -o size=500m none source/b;"
                 + " mkdir source/b/one source/b/two");
-        lab.daemon("bindfs -f -o fsname=quotas source device");
+        lab.daemon("bindfs -f source device");
         lab.shell("retry mountpoint -q device");
 
         agent(List.of("device/a", "device/b/one", "device/b/two"));
@@ -99,10 +99,11 @@ class SharedSpaceIT {
         Subprocess.assumeInstalled("bindfs");
         lab.shell("mkdir one two a b c; mount -t tmpfs -o size=1000m none one; mount -t tmpfs -o size=700m none two;"
                 + " mkdir one/a one/b");
-        lab.daemon("bindfs -f -o fsname=filer:/a one/a a");
-        lab.daemon("bindfs -f -o fsname=filer:/b one/b b");
-        lab.daemon("bindfs -f -o fsname=filer:/c two c");
-        lab.shell("for d in a b c; do retry mountpoint -q $d; done");
+        lab.daemon("bindfs -f one/a a");
+        lab.daemon("bindfs -f one/b b");
+        lab.daemon("bindfs -f two c");
+        // The mount table names the source directories, so they are hidden.
+        lab.shell("for d in a b c; do retry mountpoint -q $d; done; mount -t tmpfs none one; mount -t tmpfs none two");
 
         final ServerProcess agent = agent(List.of("a", "b", "c"));
 
