@@ -68,7 +68,7 @@ final class ZfsPool {
                 own.bytes()
                         - limits.stream().mapToLong(SpaceLimit::reservedBytes).sum());
         limits.add(new SpaceLimit("ZFS pool " + pool, Kind.FREE, Math.max(0, freeBytes)));
-        return limits;
+        return List.copyOf(limits);
     }
 
     /** Returns a dataset and its ancestors, with the pool's root dataset last. */

@@ -82,9 +82,12 @@ class SharedSpaceIT {
     @Test
     void shouldOfferTheQuotasOfOneDeviceInFull() throws IOException {
         Subprocess.assumeInstalled("bindfs");
-        lab.shell("mkdir source device; mount -t tmpfs -o size=4000m none source; mkdir source/a source/b;"
-                + " mount -t tmpfs -o size=500m none source/a; mount -t tmpfs -o size=500m none source/b;"
-                + " mkdir source/b/one source/b/two");
+        // bindfs passes inode numbers on, so the two quotas begin at directories with different ones.
+        lab.shell("""
+                mkdir source device first second; mount -t tmpfs -o size=4000m none source; mkdir source/a source/b
+                mount -t tmpfs -o size=500m none first; mount --bind first source/a
+                mount -t tmpfs -o size=500m none second; mkdir -p second/b/one second/b/two; mount --bind second/b source/b
+                """);
         lab.daemon("bindfs -f source device");
         lab.shell("retry mountpoint -q device");
 
