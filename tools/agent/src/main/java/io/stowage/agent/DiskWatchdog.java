@@ -16,8 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether one mounted disk completes reads and writes. A call's time counts only from the device's last completed
- * request, so that a busy disk is not mistaken for a hung one. Never blocks. Not thread-safe.
+ * Decides whether one mounted disk completes reads and writes. Never blocks. Not thread-safe.
  */
 final class DiskWatchdog {
     /** With the probes' and the keepalives' intervals, this keeps new data off a hung disk within 30 s. */
@@ -25,9 +24,6 @@ final class DiskWatchdog {
 
     /** The deadline for a disk that has not responded yet, and may have hung before this process started. */
     static final long FIRST_DEADLINE_NS = TimeUnit.SECONDS.toNanos(5);
-
-    /** The deadline for a call while its device completes other requests. */
-    private static final long BUSY_DEADLINE_NS = TimeUnit.MINUTES.toNanos(2);
 
     private static final long WRITE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SAMPLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(4);
@@ -39,12 +35,12 @@ final class DiskWatchdog {
     private final DiskActivity activity = new DiskActivity();
     private final BackgroundCall<Progress> sample = new BackgroundCall<>(_ -> Progress.UNKNOWN);
     private final BackgroundCall<Fault> write;
+    private final Stall readStall;
+    private final Stall writeStall;
     private Progress progress = Progress.UNKNOWN;
     private @Nullable Fault writeFault;
     private volatile boolean wasWritable;
     private int sharers = 1;
-    private long completedNs;
-    private long writtenNs;
     private long unstuckNs;
 
     DiskWatchdog(
@@ -59,8 +55,8 @@ final class DiskWatchdog {
         meter = new DiskMeter(mount, directory.resolve(ChunkIdentity.FILE), log);
         write = new BackgroundCall<>(failure -> Fault.of(failure, "writing to " + directory));
         writeFault = probesWrites ? null : Fault.NONE;
-        completedNs = nowNs;
-        writtenNs = nowNs;
+        readStall = new Stall(nowNs);
+        writeStall = new Stall(nowNs);
         unstuckNs = nowNs;
     }
 
@@ -69,8 +65,12 @@ final class DiskWatchdog {
         final Progress sampled = sample.take();
         if (sampled != null) {
             progress = sampled;
-            writtenNs = sampled.hasWritten() ? nowNs : writtenNs;
-            completedNs = sampled.hasWritten() || sampled.hasRead() ? nowNs : completedNs;
+            if (sampled.hasWritten()) {
+                writeStall.onProgress(nowNs);
+            }
+            if (sampled.hasWritten() || sampled.hasRead()) {
+                readStall.onProgress(nowNs);
+            }
         }
         unstuckNs = progress.isStuck() ? unstuckNs : nowNs;
         if (sample.isDue(nowNs, SAMPLE_INTERVAL_NS)) {
@@ -107,7 +107,7 @@ final class DiskWatchdog {
 
     /** Returns for how long the timed read, or another read of the given age, has made no progress. */
     long readStallNs(final long otherAgeNs, final long nowNs) {
-        return stallNs(Math.max(otherAgeNs, meter.reads().ageNs()), nowNs - completedNs);
+        return readStall.measureNs(Math.max(otherAgeNs, meter.reads().ageNs()), nowNs);
     }
 
     /** Returns whether both direct reads and writes fail, so that only the page cache still answers. */
@@ -118,7 +118,7 @@ final class DiskWatchdog {
     Fault fault(final long nowNs) {
         final Fault last = Objects.requireNonNullElse(writeFault, Fault.NONE);
         final boolean isUnprobed = !probesWrites || last.kind() == DiskFault.NO_PERMISSION;
-        if (stallNs(write.ageNs(nowNs), nowNs - writtenNs) >= (hasResult() ? DEADLINE_NS : FIRST_DEADLINE_NS)) {
+        if (writeStall.measureNs(write.ageNs(nowNs), nowNs) >= (hasResult() ? DEADLINE_NS : FIRST_DEADLINE_NS)) {
             return new Fault(DiskFault.UNRESPONSIVE, "writes do not complete in " + directory);
         } else if (isUnprobed && nowNs - unstuckNs >= DEADLINE_NS - SAMPLE_INTERVAL_NS) {
             return new Fault(DiskFault.UNRESPONSIVE, "no request completes on the device of " + directory);
@@ -141,9 +141,5 @@ final class DiskWatchdog {
 
     void close() {
         meter.close();
-    }
-
-    static long stallNs(final long ageNs, final long sinceProgressNs) {
-        return ageNs >= BUSY_DEADLINE_NS ? ageNs : Math.min(ageNs, sinceProgressNs);
     }
 }
