@@ -14,12 +14,24 @@ public record FileSystemSpace(
         long totalBytes, long freeBytes, long availableBytes, long fileCount, long freeFileCount) {
     /** Converts the unsigned block and inode counts of {@code statvfs}. */
     static FileSystemSpace of(final StatVfs answer) {
+        final long totalBytes = bytes(answer.blockCount(), answer.fragmentBytes());
         return new FileSystemSpace(
-                bytes(answer.blockCount(), answer.fragmentBytes()),
-                bytes(answer.freeBlockCount(), answer.fragmentBytes()),
-                bytes(answer.availableBlockCount(), answer.fragmentBytes()),
+                totalBytes,
+                plausible(bytes(answer.freeBlockCount(), answer.fragmentBytes()), totalBytes),
+                plausible(bytes(answer.availableBlockCount(), answer.fragmentBytes()), totalBytes),
                 saturated(answer.fileCount()),
                 saturated(answer.freeFileCount()));
+    }
+
+    /** Limits free space to the file system's size, if it reports one. Network and FUSE file systems can report anything. */
+    private static long plausible(final long freeBytes, final long totalBytes) {
+        // A file system that has used up its reserve may report a negative figure, which arrives as a huge unsigned
+        // one.
+        final boolean isNegative = freeBytes == Long.MAX_VALUE && totalBytes < Long.MAX_VALUE;
+        if (isNegative) {
+            return 0;
+        }
+        return totalBytes == 0 ? freeBytes : Math.min(freeBytes, totalBytes);
     }
 
     private static long bytes(final long blockCount, final long blockBytes) {

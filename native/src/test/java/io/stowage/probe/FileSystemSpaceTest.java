@@ -18,4 +18,23 @@ final class FileSystemSpaceTest {
                 .isEqualTo(new FileSystemSpace(
                         Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE));
     }
+
+    @Test
+    void shouldReadNegativeFreeSpaceAsNone() {
+        assertThat(FileSystemSpace.of(new StatVfs(4096, 100, 2, -3, 0, 0, false)))
+                .isEqualTo(new FileSystemSpace(409_600, 8_192, 0, 0, 0));
+
+        // NFS transfers bytes, which the client divides by the block size.
+        final long blockCount = Long.divideUnsigned(-12_288, 4096);
+        assertThat(FileSystemSpace.of(new StatVfs(4096, 100, blockCount, blockCount, 0, 0, false)))
+                .isEqualTo(new FileSystemSpace(409_600, 0, 0, 0, 0));
+    }
+
+    @Test
+    void shouldLimitFreeSpaceToAKnownSize() {
+        assertThat(FileSystemSpace.of(new StatVfs(4096, 100, 200, 150, 0, 0, false)))
+                .isEqualTo(new FileSystemSpace(409_600, 409_600, 409_600, 0, 0));
+        assertThat(FileSystemSpace.of(new StatVfs(4096, 0, 2, 1, 0, 0, false)))
+                .isEqualTo(new FileSystemSpace(0, 8_192, 4_096, 0, 0));
+    }
 }

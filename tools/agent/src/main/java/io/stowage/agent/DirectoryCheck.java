@@ -8,10 +8,12 @@ import io.stowage.probe.FileSystemKind;
 import io.stowage.probe.FileSystemReport;
 import io.stowage.probe.FileSystemSpace;
 import io.stowage.probe.SpaceLimit;
+import io.stowage.probe.SpaceProbe;
 import io.stowage.probe.linux.Statx.Inode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -137,10 +139,32 @@ record DirectoryCheck(
         if (last != null && isRecent && !last.haveLimitsDrifted(space)) {
             return new Disk(root, mount, last.limits(), last.mountReadNs(), space, hasThin);
         }
-        final Disk now = new Disk(root, mount, ChunkDisks.SPACE.limits(directory, mount, space), nowNs, space, hasThin);
+        final Disk now = new Disk(root, mount, limitsOf(directory, mount, space), nowNs, space, hasThin);
         return last != null && last.knowsPool() && !now.knowsPool() && nowNs - last.mountReadNs() < KEEP_LIMITS_NS
                 ? new Disk(root, mount, last.limits(), last.mountReadNs(), space, hasThin)
                 : now;
+    }
+
+    /**
+     * Returns the directory's limits. If its thin segments are on another file system, that one's size is among them, because
+     * all of the capacity may be used for thin segments.
+     */
+    private static List<SpaceLimit> limitsOf(
+            final Path directory, final FileSystemReport mount, final FileSystemSpace space) throws IOException {
+        final List<SpaceLimit> limits = new ArrayList<>(ChunkDisks.SPACE.limits(directory, mount, space));
+        final Path thin = directory.resolve(DirectoryScanner.THIN);
+        final FileSystemReport other = Files.isDirectory(thin) ? ChunkDisks.FILE_SYSTEMS.read(thin) : mount;
+        if (!SpaceProbe.keyOf(other).equals(SpaceProbe.keyOf(mount))) {
+            final FileSystemSpace its = ChunkDisks.SPACE.space(thin, other);
+            final long rootReserveBytes = Math.max(0, its.freeBytes() - its.availableBytes());
+            limits.add(new SpaceLimit(
+                    "thin segments on " + SpaceProbe.keyOf(other),
+                    "the file system for thin segments at " + other.mountPoint(),
+                    SpaceLimit.Kind.SIZE,
+                    Math.max(0, its.totalBytes() - rootReserveBytes),
+                    0));
+        }
+        return List.copyOf(limits);
     }
 
     /** Returns a fault that affects every user, and that is evident without a write. */
@@ -149,6 +173,8 @@ record DirectoryCheck(
             return new Fault(DiskFault.READ_ONLY, "read-only file system at " + directory);
         } else if (disk.root().immutable()) {
             return new Fault(DiskFault.READ_ONLY, "the immutable attribute (chattr +i) is set on " + directory);
+        } else if (disk.space().totalBytes() == 0 && disk.space().availableBytes() == 0) {
+            return new Fault(DiskFault.UNUSABLE, "the file system reports no size at " + directory);
         } else if (disk.space().availableBytes() < MIN_AVAILABLE_BYTES) {
             return new Fault(DiskFault.NO_SPACE, "no free space at " + directory);
         } else if (disk.space().fileCount() > 0
