@@ -72,6 +72,13 @@ class AgentDisksIT {
             awaitHealth(server, port, Map.of(0, "LOST", 1, "HEALTHY", 2, "HEALTHY")::equals);
             assertThat(server.run("health").out()).contains(first + " is on an empty disk");
 
+            // when the first disk returns after all
+            Files.move(first, directory.resolve("replacement"), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(away, first, StandardCopyOption.ATOMIC_MOVE);
+
+            // then its chunk is healthy again, and the replacement's is lost
+            awaitHealth(server, port, Map.of(0, "HEALTHY", 1, "HEALTHY", 2, "LOST")::equals);
+
             agent.interrupt();
             assertThat(ended.poll(LIMIT_SECONDS, TimeUnit.SECONDS)).isNotNull();
         }

@@ -90,6 +90,7 @@ public final class ChunkAgent implements AutoCloseable {
     private long retryNs;
     private int emptyChecks;
     private boolean hasSeenDisk;
+    private @Nullable ChunkIdentity returnedDisk;
     private boolean mayChangeCluster;
     private boolean isRemoved;
     private boolean isFenced;
@@ -219,6 +220,7 @@ public final class ChunkAgent implements AutoCloseable {
                 node.planAgain();
             }
         }
+        noticeReturnedDisk(check.identity());
         if (!site().equals(before)) {
             node.onChange(site());
         }
@@ -245,6 +247,19 @@ public final class ChunkAgent implements AutoCloseable {
 
     void statements(final SpaceStatements stated) {
         directory.statements(stated);
+    }
+
+    /**
+     * Has the chunks planned again if a disk that was replaced is back in the directory. That drops this chunk, so its own loss
+     * is reported first.
+     */
+    private void noticeReturnedDisk(final @Nullable ChunkIdentity found) {
+        if (found == null || !node.isFormerChunk(found)) {
+            returnedDisk = null;
+        } else if (!found.equals(returnedDisk) && reporter != null && reporter.isDiskGoneTold()) {
+            returnedDisk = found;
+            node.planAgain();
+        }
     }
 
     private void updateFault() {

@@ -1,6 +1,7 @@
 package io.stowage.agent;
 
 import io.stowage.client.SessionContext;
+import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.codecs.DiskFault;
 import io.stowage.probe.FileSystemProbe;
@@ -323,6 +324,11 @@ public final class NodeAgent implements AutoCloseable {
         if (paths != null) {
             paths.addLinkSpeed(measurement);
         }
+    }
+
+    /** Returns whether an identity file is that of a chunk which this node served, and no longer does. */
+    boolean isFormerChunk(final ChunkIdentity identity) {
+        return identity.ip().equals(state.dataIp()) && state.formerPorts().contains(identity.port());
     }
 
     /** Returns whether a chunk that has never been in service may register. */
