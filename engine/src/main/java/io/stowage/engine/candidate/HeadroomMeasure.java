@@ -158,7 +158,8 @@ public final class HeadroomMeasure {
         final long unstranded = width == 0 ? 0 : unstrandedBytes(pool, tier, width);
         final long left = width == 0 ? 0 : Math.clamp(left(pool, tier, width), 0, unstranded);
         newBytes = isLegacy || left >= Math.min(width, DEFAULT_WIDTH) * config.value(Setting.EXTENT_BYTES) ? left : 0;
-        keptBytes = unstranded - newBytes;
+        // If the headroom takes nothing, a remainder that is too small for an extent is not kept for a rebuild.
+        keptBytes = left == unstranded ? 0 : unstranded - newBytes;
         if (!isLegacy && newBytes > 0) {
             excludeFragments(pool, tier, width);
         }

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.PoolRow;
+import io.stowage.codecs.Health;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,11 @@ public final class Fleet {
 
     List<ChunkRow> chunks(final Predicate<ChunkRow> which) {
         return chunks.stream().filter(which).toList();
+    }
+
+    /** Returns how many of these chunks are in a state. */
+    public int count(final Health health) {
+        return chunks(chunk -> chunk.health() == health).size();
     }
 
     public List<NodeRow> nodes() {

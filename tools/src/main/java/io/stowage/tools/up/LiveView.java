@@ -6,6 +6,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.common.text.Text;
 import io.stowage.server.StandaloneServer;
@@ -62,8 +63,8 @@ final class LiveView {
             return;
         }
         final ClusterStatus status = operator.status();
-        final Fill fill =
-                Fill.of(operator.ignoringLicence().headroom(), Fleet.of(operator), row -> row.tier() == Tier.CAPACITY);
+        final Fleet fleet = Fleet.of(operator);
+        final Fill fill = Fill.of(operator.ignoringLicence().headroom(), fleet, row -> row.tier() == Tier.CAPACITY);
         if (terminal.isScreen()) {
             terminal.clear();
             page(status, fill, elapsedSeconds);
@@ -73,7 +74,7 @@ final class LiveView {
                     "%6.0f s  position %s  %d of %d chunks healthy  %s",
                     elapsedSeconds,
                     Text.count(status.position()),
-                    status.healthy(),
+                    fleet.count(Health.HEALTHY),
                     status.chunks(),
                     fill.usable()));
         }

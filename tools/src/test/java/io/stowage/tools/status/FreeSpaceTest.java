@@ -34,6 +34,29 @@ class FreeSpaceTest {
         }
     }
 
+    @Test
+    void shouldNotBlameRebuildsForARemainderSmallerThanAnExtent() {
+        try (Site site = new Site(3, GIB)) {
+            site.run("{'command':'setConfig','key':'REBUILD_HEADROOM','value':0}");
+            site.run("{'command':'connectEm','em':21,'incarnation':1}");
+            site.run(
+                    "{'command':'reserveForAllocation','em':21,'version':1,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3,'extents':3}]}");
+
+            assertThat(status(site))
+                    .contains("new data is refused: too few nodes have space for an extent")
+                    .doesNotContainIgnoringCase("reserved for rebuilds", "kept");
+        }
+    }
+
+    @Test
+    void shouldNotCountAFaultyChunkAsHealthy() {
+        try (Site site = new Site(3, GIB)) {
+            site.keepAlive(1, GIB, true);
+
+            assertThat(status(site)).contains("chunks    3: 2 healthy, 2 in service, 1 faulty\n");
+        }
+    }
+
     private static String status(final Site site) {
         return StatusPage.page(site.queries, Observation.of(site.queries, List.of()))
                 .text(OutputStyle.PLAIN);

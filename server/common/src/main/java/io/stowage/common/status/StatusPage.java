@@ -9,6 +9,7 @@ import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.StopLock;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.common.text.Json;
@@ -136,7 +137,7 @@ public final class StatusPage {
         final List<String> lines = new ArrayList<>();
         lines.add("cluster   " + s.clusterId());
         addHealth(lines, diagnosis);
-        lines.add("chunks    " + chunks(s, maintained));
+        lines.add("chunks    " + chunks(s, observation.fleet().count(Health.WARNING), maintained));
         lines.add(
                 "topology  " + Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
                         + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")
@@ -247,9 +248,12 @@ public final class StatusPage {
      * Summarises the chunk counts by state, omitting abnormal states that no chunk is in. {@code maintained} is the
      * number of chunks on nodes in maintenance.
      */
-    private static String chunks(final ClusterStatus s, final int maintained) {
-        return Text.count(s.chunks()) + ": " + Text.count(s.healthy()) + " healthy, " + Text.count(s.eligible())
-                + " in service" + countIfAny(s.disconnected(), "disconnected") + countIfAny(s.lost(), "lost")
+    private static String chunks(final ClusterStatus s, final int faulty, final int maintained) {
+        // The server's count of healthy chunks includes the faulty ones, and comes from another query.
+        final int healthy = Math.max(0, s.healthy() - faulty);
+        return Text.count(s.chunks()) + ": " + Text.count(healthy) + " healthy, " + Text.count(s.eligible())
+                + " in service" + countIfAny(faulty, "faulty") + countIfAny(s.disconnected(), "disconnected")
+                + countIfAny(s.lost(), "lost")
                 + countIfAny(maintained, "in maintenance") + countIfAny(s.isolated() - maintained, "isolated")
                 + countIfAny(s.removing(), "removing");
     }
