@@ -14,7 +14,7 @@ jobs:
     outputs:
       commands: ${{ steps.list.outputs.commands }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: List the long groups, the fuzzers and the coverage run
         id: list
         shell: bash
@@ -40,39 +40,44 @@ jobs:
       options: --privileged --init --shm-size 8g --cgroupns host --volume /tmp
     timeout-minutes: 300
     env:
+      DEBIAN_FRONTEND: noninteractive
       FAULT_SUITE_REQUIRED: 'yes'
     steps:
       - name: Install the build tools
         run: |
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends bzip2 ca-certificates cmake curl etcd-server fontconfig g++ git libssl-dev make \
-            openssl procps python3 python3-pip unzip
-      - uses: actions/checkout@v5
+            openssl procps python3 unzip
+      - name: Put Maven's repository where it is cached
+        # The actions look below HOME, but Java takes the home directory from the user database.
+        run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the upgrade tests build earlier releases
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: |
             21
             25
           cache: maven
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - name: Install the programs that the tests need
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           echo "JAVA21_HOME=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
           .ci/run --install-only
-      - run: ${{ matrix.command }}
+      - id: tests
+        run: ${{ matrix.command }}
       - name: Fail on unexpected skips
         if: hashFiles('*/target/*-reports/TEST-*.xml', '*/*/target/*-reports/TEST-*.xml') != ''
         run: .ci/skips.py
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: matrix.command == '.ci/coverage'
         with:
           name: coverage
           path: target/coverage
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-${{ strategy.job-index }}
