@@ -82,7 +82,7 @@
     <junit.version>6.1.3</junit.version>
     <lit-html.version>3.3.2</lit-html.version>
     <logback.version>1.6.10</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <nullaway.version>0.14.4</nullaway.version>
     <netty.version>4.2.22.Final</netty.version>
     <oshi.version>7.8.1</oshi.version>
@@ -93,9 +93,9 @@
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <sbe.version>1.38.1</sbe.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <postgresql.version>42.7.13</postgresql.version>
-    <hikaricp.version>5.1.0</hikaricp.version>
-    <sqlite-jdbc.version>3.53.4.0</sqlite-jdbc.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <vectorgraphics2d.version>0.13</vectorgraphics2d.version>
     <xchart.version>4.0.3</xchart.version>
