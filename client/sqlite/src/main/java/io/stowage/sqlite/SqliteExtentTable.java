@@ -58,12 +58,12 @@ public final class SqliteExtentTable extends SqlExtentTable {
      * Copies a snapshot of a table, which may be in use. Changes neither wait for the backup nor prolong it. Call it from
      * another thread or process than the keeper's, without the keeper's lock.
      *
-     * @param directory the table's directory.
+     * @param directory the table's directory. If it is read-only, the target's file system needs space for two copies.
      * @param target a new directory, which appears once it is complete and flushed. It can be opened as a table.
      * @throws IOException if the target exists, there is no table, or the copy fails.
      */
     public static void backup(final Path directory, final Path target) throws IOException {
-        new TableFiles(directory).backUp(target.toAbsolutePath());
+        new Backup(new TableFiles(directory)).writeTo(target.toAbsolutePath());
     }
 
     @Override

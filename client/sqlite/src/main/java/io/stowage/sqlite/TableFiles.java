@@ -5,16 +5,13 @@ import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
-import org.agrona.IoUtil;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteJDBCLoader;
 
@@ -35,6 +32,11 @@ record TableFiles(Path directory) {
 
     Path log() {
         return directory.resolve("extents.db-wal");
+    }
+
+    /** The index of the log, which all connections share. It exists while the table is open, and after a crash. */
+    Path logIndex() {
+        return directory.resolve("extents.db-shm");
     }
 
     void requireDatabase() throws IOException {
@@ -100,29 +102,6 @@ record TableFiles(Path directory) {
         }
         // A URI, because the driver gives a meaning to some characters in a plain name.
         return config.createConnection("jdbc:sqlite:" + file.toFile().toURI().toASCIIString());
-    }
-
-    void backUp(final Path target) throws IOException {
-        requireDatabase();
-        final Path parent = target.getParent();
-        if (parent == null || Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-            throw new FileAlreadyExistsException(
-                    target.toString(), null, "already exists; a backup needs a new directory");
-        }
-        createDirectory(parent);
-        final Path partial = Files.createTempDirectory(parent, ".partial-backup-");
-        try (Connection connection = connect(false)) {
-            // One read transaction. SQLite's backup API, used in steps, would restart after every commit.
-            final Statements source = () -> connection;
-            source.execute("VACUUM INTO ?", new TableFiles(partial).database().toString());
-            DurableFiles.forceTree(partial);
-            Files.move(partial, target);
-            DurableFiles.forceDirectory(parent);
-        } catch (final SQLException failure) {
-            throw failure("write " + target + " from", failure);
-        } finally {
-            IoUtil.delete(partial.toFile(), true);
-        }
     }
 
     static void createDirectory(final Path directory) throws IOException {
