@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,35 +86,40 @@ final class DiskStackTest {
 
     @Test
     void shouldAgreeWithLsblkOnAPartition() throws Exception {
-        Command.assumeInstalled("lsblk", "addpart", "delpart");
-        try (LoopDevice loop = LoopDevice.attach(directory.resolve("disk"), 16L << 20, 512, "--partscan")) {
+        Command.assumeInstalled("lsblk", "partx");
+        final Path image = Files.write(directory.resolve("disk"), partitionTable(2048, 16384));
+        try (LoopDevice loop = LoopDevice.attach(image, 16L << 20, 512, "--partscan")) {
             // given
             final Path partition = Path.of(loop.node() + "p1");
-            assumeTrue(
-                    Command.run("addpart", loop.node().toString(), "1", "2048", "16384")
-                                    .exitCode()
-                            == 0,
-                    "this kernel gives loop devices no partitions");
-            try {
-                assumeTrue(Files.exists(partition), "no nodes appear in this /dev");
-                final String disk = Command.outputOf("lsblk", "-ndo", "PKNAME", partition.toString());
-                final DiskHealthProbe probe = new DiskHealthProbe(KernelRoots.live(), LONG_TIMEOUT_NS);
-                try (ScratchMount mount =
-                        ScratchMount.ofDevice(new LoopDevice(partition).format().node(), directory.resolve("place"))) {
-                    // when / then
-                    assertThat(probe.disksBehind(partition)).isEqualTo(Reading.measured(List.of(disk)));
-                    assertThat(probe.behind(mount.mountPoint()).orElse(List.of()))
-                            .containsExactly(
-                                    new DiskHealth(
-                                            disk,
-                                            Reading.unavailable(
-                                                    disk
-                                                            + " is neither an NVMe nor an ATA disk, so it has no SMART values to read")));
-                }
-            } finally {
-                Command.outputOf("delpart", loop.node().toString(), "1");
+            // Not every kernel reads partition tables by itself.
+            Command.outputOf("partx", "--update", loop.node().toString());
+            assertThat(Path.of("/sys/class/block", loop.name() + "p1")).exists();
+            assumeTrue(Files.exists(partition), "no nodes appear in this /dev");
+            final String disk = Command.outputOf("lsblk", "-ndo", "PKNAME", partition.toString());
+            final DiskHealthProbe probe = new DiskHealthProbe(KernelRoots.live(), LONG_TIMEOUT_NS);
+            try (ScratchMount mount =
+                    ScratchMount.ofDevice(new LoopDevice(partition).format().node(), directory.resolve("place"))) {
+                // when / then
+                assertThat(probe.disksBehind(partition)).isEqualTo(Reading.measured(List.of(disk)));
+                assertThat(probe.behind(mount.mountPoint()).orElse(List.of()))
+                        .containsExactly(new DiskHealth(
+                                disk,
+                                Reading.unavailable(disk
+                                        + " is neither an NVMe nor an ATA disk, so it has no SMART values to read")));
             }
         }
+    }
+
+    /** Returns a master boot record with one Linux partition. */
+    private static byte[] partitionTable(final int firstSector, final int sectorCount) {
+        final int entry = 446;
+        return ByteBuffer.allocate(512)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(entry + 4, (byte) 0x83)
+                .putInt(entry + 8, firstSector)
+                .putInt(entry + 12, sectorCount)
+                .putShort(510, (short) 0xAA55)
+                .array();
     }
 
     private SysfsTree raid() throws IOException {
