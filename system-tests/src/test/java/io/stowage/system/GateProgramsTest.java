@@ -36,8 +36,8 @@ class GateProgramsTest {
             "uname",
             "unshare");
 
-    /** The sources whose programs only long tests need, and {@code .ci/long} installs. */
-    private static final Pattern LONG_TESTS = Pattern.compile("/system/packages/|/GeneratedProgram\\.java");
+    /** Matches the fixtures whose programs only long tests need, and {@code .ci/long} installs. */
+    private static final Pattern LONG_FIXTURES = Pattern.compile("/system/packages/|/GeneratedProgram\\.java");
 
     @Test
     void shouldProvideOrExcuseEveryProgramThatATestAsksFor() throws IOException {
@@ -60,18 +60,22 @@ class GateProgramsTest {
         final Set<String> programs = new TreeSet<>();
         for (final String module : matches("<module>(.*)</module>", Files.readString(ROOT.resolve("pom.xml")))) {
             for (final Path source : sourcesOf(module)) {
-                for (final String arguments : matches("assumeInstalled\\(([^)]*)\\)", Files.readString(source))) {
-                    programs.addAll(matches("\"([^\"]+)\"", arguments));
-                }
+                programs.addAll(programsIn(Files.readString(source)));
             }
         }
         return programs;
     }
 
+    private static List<String> programsIn(final String source) {
+        final boolean isLongTest = source.lines().anyMatch("@Tag(\"long\")"::equals);
+        final List<String> arguments = isLongTest ? List.of() : matches("assumeInstalled\\(([^)]*)\\)", source);
+        return matches("\"([^\"]+)\"", String.join(", ", arguments));
+    }
+
     private static List<Path> sourcesOf(final String module) throws IOException {
         try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
             return files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> !LONG_TESTS.matcher(file.toString()).find())
+                    .filter(file -> !LONG_FIXTURES.matcher(file.toString()).find())
                     .toList();
         }
     }
