@@ -48,6 +48,26 @@ tests:
               summary: No server answers clients
               action: "Ask /readyz of each member what it waits for, and run: stowage cluster status"
 
+  - name: All members of one cluster are down, and another cluster has a leader
+    interval: 1m
+    input_series:
+      - series: 'up{job="stowage",cluster="east",instance="a"}'
+        values: "0x10"
+      - series: 'up{job="stowage",cluster="west",instance="b"}'
+        values: "1x10"
+      - series: 'stowage_leader{job="stowage",cluster="west",instance="b"}'
+        values: "1x10"
+      - series: 'up{job="stowage-chunks",cluster="west",instance="b"}'
+        values: "1x10"
+    alert_rule_test:
+      - alertname: StowageHasNoLeader
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: stowage, cluster: east}
+            exp_annotations:
+              summary: No server answers clients
+              action: "Ask /readyz of each member what it waits for, and run: stowage cluster status"
+
   - name: The leadership keeps changing
     interval: 1m
     input_series:

@@ -1,10 +1,17 @@
-# What to wake somebody for, and what can wait until morning. Each rule names the command that helps. Figures of the cluster come from the member that
-# leads: what is summed over all members goes on when another one does.
+# Alerts for Stowage. Each rule names the command that helps.
+# Only the leader exports cluster-wide metrics. The rules aggregate over the members, so that an alert continues after a failover.
+# They keep the labels 'job' and 'cluster', so that each cluster in one Prometheus has its own alerts.
 groups:
   - name: stowage
     rules:
+      # A target is a server if its job is called 'stowage', or if it has exported stowage_leader in the last day.
       - alert: StowageHasNoLeader
-        expr: absent(stowage_leader == 1)
+        expr: |
+          (
+            group by (job, cluster) (up{job="stowage"} or (up and last_over_time(stowage_leader[1d])))
+            unless on (job, cluster) stowage_leader == 1
+          )
+          or on () absent(stowage_leader == 1)
         for: 1m
         labels:
           severity: critical
@@ -12,13 +19,13 @@ groups:
           summary: "No server answers clients"
           action: "Ask /readyz of each member what it waits for, and run: stowage cluster status"
       - alert: StowageMemberDown
-        expr: up{job="stowage"} == 0
+        expr: (up{job="stowage"} or (up and last_over_time(stowage_leader[1d]))) == 0
         for: 2m
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          action: "Look at its service: systemctl status stowage"
+          action: "Look at its service or pod: systemctl status stowage, or kubectl describe pod"
       - alert: StowageMemberNotReady
         expr: stowage_ready == 0
         for: 5m
@@ -43,7 +50,7 @@ groups:
           action: "Make room on the disk of its data directory"
       # Whatever 'stowage health' finds. The rules after these add figures, and the place, to some findings.
       - alert: StowageHealthError
-        expr: max by (code) (stowage_finding{level="error"}) == 1
+        expr: max by (job, cluster, code) (stowage_finding{level="error"}) == 1
         for: 1m
         labels:
           severity: critical
@@ -52,7 +59,7 @@ groups:
           action: "Run: stowage health"
       # SPREAD_UNKNOWN briefly follows each change of the topology, so keep a delay here.
       - alert: StowageHealthWarning
-        expr: max by (code) (stowage_finding{level="warn",code!~"MAINTENANCE|NODE_MAINTENANCE|CHUNK_REMOVING"}) == 1
+        expr: max by (job, cluster, code) (stowage_finding{level="warn",code!~"MAINTENANCE|NODE_MAINTENANCE|CHUNK_REMOVING"}) == 1
         for: 5m
         labels:
           severity: warning
@@ -60,7 +67,7 @@ groups:
           summary: "Stowage finds {{ $labels.code }}"
           action: "Run: stowage health"
       - alert: StowagePlannedWorkLasts
-        expr: max by (code) (stowage_finding{code=~"MAINTENANCE|NODE_MAINTENANCE|CHUNK_REMOVING"}) == 1
+        expr: max by (job, cluster, code) (stowage_finding{code=~"MAINTENANCE|NODE_MAINTENANCE|CHUNK_REMOVING"}) == 1
         for: 12h
         labels:
           severity: warning
@@ -68,7 +75,7 @@ groups:
           summary: "Stowage has found {{ $labels.code }} for 12 hours"
           action: "Run: stowage health"
       - alert: StowageDataAtRisk
-        expr: sum(stowage_em_missing_segments{may_lose="none"}) > 0
+        expr: sum by (job, cluster) (stowage_em_missing_segments{may_lose="none"}) > 0
         for: 1m
         labels:
           severity: critical
@@ -76,7 +83,7 @@ groups:
           summary: "{{ $value }} segments are missing of extents that may lose no other one"
           action: "Run: stowage recover status"
       - alert: StowageDataUnreadable
-        expr: max by (pool, tier) (stowage_pool_unreadable_extents) > 0
+        expr: max by (job, cluster, pool, tier) (stowage_pool_unreadable_extents) > 0
         for: 1m
         labels:
           severity: critical
@@ -84,7 +91,7 @@ groups:
           summary: "{{ $value }} extents of pool {{ $labels.pool }} cannot be read"
           action: "Run: stowage health, and bring back the chunks that it names"
       - alert: StowageSpreadRepairRefused
-        expr: max by (pool, tier) (stowage_pool_poorly_spread_extents{move="refused"}) > 0
+        expr: max by (job, cluster, pool, tier) (stowage_pool_poorly_spread_extents{move="refused"}) > 0
         for: 30m
         labels:
           severity: warning
@@ -92,7 +99,7 @@ groups:
           summary: "{{ $value }} extents of pool {{ $labels.pool }} stay poorly spread"
           action: "Run: stowage rebalance status, and add capacity in another failure domain"
       - alert: StowageRebuildNeedsSpace
-        expr: sum(stowage_em_waiting_segments{for="space"}) > 0
+        expr: sum by (job, cluster) (stowage_em_waiting_segments{for="space"}) > 0
         for: 10m
         labels:
           severity: warning
@@ -100,14 +107,14 @@ groups:
           summary: "{{ $value }} segments find no place to be rebuilt"
           action: "Run: stowage recover status, and add chunks or racks"
       - alert: StowageChunksLost
-        expr: sum by (zone, rack) (stowage_rack_health{health="lost"}) > 0
+        expr: sum by (job, cluster, zone, rack) (stowage_rack_health{health="lost"}) > 0
         labels:
           severity: warning
         annotations:
           summary: "{{ $value }} chunks are lost in {{ $labels.zone }} {{ $labels.rack }}"
           action: "Run: stowage status"
       - alert: StowageChunksSilent
-        expr: sum by (zone, rack) (stowage_rack_health{health="disconnected"}) > 0
+        expr: sum by (job, cluster, zone, rack) (stowage_rack_health{health="disconnected"}) > 0
         for: 2m
         labels:
           severity: warning
@@ -115,7 +122,7 @@ groups:
           summary: "{{ $value }} chunks are silent in {{ $labels.zone }} {{ $labels.rack }}"
           action: "Run: stowage status, which says when they count as lost"
       - alert: StowagePoolFull
-        expr: max by (pool, tier) (stowage_pool_new_bytes) == 0 unless on () stowage_licence_remaining_seconds < 0
+        expr: max by (job, cluster, pool, tier) (stowage_pool_new_bytes) == 0 unless on (job, cluster) stowage_licence_remaining_seconds < 0
         for: 5m
         labels:
           severity: critical
@@ -130,9 +137,8 @@ groups:
         annotations:
           summary: "Pool {{ $labels.pool }} will be full within a week"
           action: "Add chunks"
-      # A pause is no finding, and is easily forgotten.
       - alert: StowageLicenceEnds
-        expr: min(stowage_licence_remaining_seconds) < 7 * 86400
+        expr: min by (job, cluster) (stowage_licence_remaining_seconds) < 7 * 86400
         for: 5m
         labels:
           severity: critical
@@ -140,15 +146,16 @@ groups:
           summary: "The licence expires within a week, or has expired; after that, new data is refused"
           action: "Run: stowage licence show, and renew the licence"
       - alert: StowageLicenceFillsUp
-        expr: max by (resource) (stowage_licence_used_ratio) >= 0.9
+        expr: max by (job, cluster, resource) (stowage_licence_used_ratio) >= 0.9
         for: 1h
         labels:
           severity: warning
         annotations:
           summary: "{{ $value | humanizePercentage }} of the licensed {{ $labels.resource }} in use"
           action: "Run: stowage licence show, and extend the licence before you add hardware"
+      # A pause is no finding, and is easily forgotten.
       - alert: StowageBalancePaused
-        expr: max by (pool, tier) (stowage_balance_state{state="paused"}) == 1
+        expr: max by (job, cluster, pool, tier) (stowage_balance_state{state="paused"}) == 1
         for: 3d
         labels:
           severity: warning
@@ -156,7 +163,7 @@ groups:
           summary: "Pool {{ $labels.pool }} has been uneven on its {{ $labels.tier }} tier for three days, and balance is paused"
           action: "Run: stowage rebalance preview, and then: stowage rebalance resume"
       - alert: StowageDisksAiling
-        expr: sum by (zone, rack) (stowage_rack_ailing) > 0
+        expr: sum by (job, cluster, zone, rack) (stowage_rack_ailing) > 0
         for: 10m
         labels:
           severity: warning
@@ -164,7 +171,7 @@ groups:
           summary: "{{ $value }} chunks in {{ $labels.zone }} {{ $labels.rack }} have a poor disk or link"
           action: "Run: stowage health, which names the disks and what helps"
       - alert: StowageNetworkPoor
-        expr: max(stowage_nodes_poor + stowage_nodes_behind_uplinks) > 0
+        expr: max by (job, cluster) (stowage_nodes_poor + stowage_nodes_behind_uplinks) > 0
         for: 1m
         labels:
           severity: warning
@@ -172,7 +179,7 @@ groups:
           summary: "{{ $value }} nodes are hardly reached"
           action: "Run: stowage status, and look at switches and uplinks"
       - alert: StowageExtentManagerSilent
-        expr: max by (em) (stowage_em_silence_seconds) > 60 and on (em) max by (em) (stowage_em_reported_bytes) > 0
+        expr: max by (job, cluster, em) (stowage_em_silence_seconds) > 60 and on (job, cluster, em) max by (job, cluster, em) (stowage_em_reported_bytes) > 0
         for: 1m
         labels:
           severity: warning
@@ -180,7 +187,7 @@ groups:
           summary: "Extent manager {{ $labels.em }} has been unresponsive for {{ $value | humanizeDuration }}"
           action: "Run: stowage em list"
       - alert: StowageReservationsNotReported
-        expr: max by (em) (stowage_em_oldest_reservation_seconds) > 3600
+        expr: max by (job, cluster, em) (stowage_em_oldest_reservation_seconds) > 3600
         for: 5m
         labels:
           severity: warning
@@ -188,7 +195,7 @@ groups:
           summary: "Extent manager {{ $labels.em }} has not reported what it reserved {{ $value | humanizeDuration }} ago"
           action: "Run: stowage em show {{ $labels.em }}; what was reserved by hand goes with: stowage em remove {{ $labels.em }}"
       - alert: StowageWaitsForReports
-        expr: max(stowage_reports_owed) > 0
+        expr: max by (job, cluster) (stowage_reports_owed) > 0
         for: 5m
         labels:
           severity: critical
@@ -196,7 +203,7 @@ groups:
           summary: "Nothing is placed before {{ $value }} extent managers have reported"
           action: "Start them, or remove those that are gone: stowage em remove"
       - alert: StowageSlow
-        expr: histogram_quantile(0.99, sum by (le, instance) (rate(stowage_batch_seconds_bucket[5m]))) > 0.1
+        expr: histogram_quantile(0.99, sum by (job, cluster, le, instance) (rate(stowage_batch_seconds_bucket[5m]))) > 0.1
         for: 10m
         labels:
           severity: warning
@@ -211,7 +218,7 @@ groups:
           summary: "{{ $labels.instance }} has met {{ $value }} errors"
           action: "Run there: stowage errors"
       - alert: StowageBackupOld
-        expr: time() - max(stowage_last_backup_timestamp_seconds) > 26 * 3600
+        expr: time() - max by (job, cluster) (stowage_last_backup_timestamp_seconds) > 26 * 3600
         for: 10m
         labels:
           severity: warning

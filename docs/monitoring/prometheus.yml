@@ -7,6 +7,9 @@ scrape_configs:
     scrape_interval: 15s
     static_configs:
       - targets: ["localhost:5707"]
+      # A second cluster needs a label, so that it gets its own alerts.
+      # - targets: ["delta:5710", "epsilon:5710", "zeta:5710"]
+      #   labels: {cluster: west}
 
   # Each chunk for itself: fifteen to thirty series a chunk, so less often. Leave it out if racks and pools are enough.
   - job_name: stowage-chunks

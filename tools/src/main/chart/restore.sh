@@ -24,7 +24,7 @@ choose_source() {
     [ -f "$source/backup.conf" ] || fail "$source is not a backup: it has no backup.conf"
     found=$(setting cluster-id <"$source/backup.conf")
     [ "$found" = "$cluster" ] ||
-      fail "$source is a backup of cluster $found, but $release is cluster $cluster; see 'Credentials' in docs/operating/kubernetes.md"
+      fail "$source is a backup of cluster $found, but $release is cluster $cluster; see docs/operating/kubernetes-credentials.md"
     echo "The backup's files are dated $(date -r "$source/backup.conf")."
   fi
 }
@@ -55,7 +55,7 @@ prepare() {
 
 restart_pods() {
   kubectl delete pod -l "$selector" --timeout 3m ||
-    fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes.md"
+    fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes-maintenance.md"
 }
 
 stop_members() {
@@ -91,7 +91,7 @@ swap() {
 
 [ $# = 2 ] || fail "usage: restore.sh RELEASE BACKUP-DIRECTORY, or restore.sh RELEASE pod/MEMBER[/before-TIME]"
 release=$1 source=$2
-selector=app.kubernetes.io/instance=$release,app.kubernetes.io/component=member
+selector=app.kubernetes.io/name=stowage,app.kubernetes.io/instance=$release,app.kubernetes.io/component=member
 marker=$release-restoring
 volume=/var/lib/stowage
 work=$volume/restoring

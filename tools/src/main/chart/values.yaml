@@ -1,12 +1,19 @@
-# See docs/operating/kubernetes.md.
+# See docs/operating/kubernetes.md and docs/reference/chart.md.
 image:
   repository: localhost/stowage
   # Empty: the chart's version.
   tag: ""
+  # As in sha256:0123... It pins the image, whatever the tag.
+  digest: ""
+  # Always, IfNotPresent or Never. Empty: Kubernetes' default.
+  pullPolicy: ""
   # Names of Secrets.
   pullSecrets: []
 
-# These three cannot change after the installation. A cluster has 3 or 5 members.
+# These four cannot change after the installation.
+# The name of the StatefulSet and the Service, and the prefix of all other names. Empty: the release's name.
+fullnameOverride: ""
+# 3 or 5.
 members: 3
 clusterDomain: cluster.local
 storage:
@@ -16,6 +23,9 @@ storage:
 
 # true: you create the Secrets, and the chart never does. Required for 'helm template' and Argo CD.
 existingSecrets: false
+
+# The user and group of members and backups: a number, or 'platform' if your cluster assigns them. auto: 'platform' on OpenShift, and otherwise 5707.
+userId: auto
 
 # Of each member. The memory is both request and limit, and includes shared memory. There is no CPU limit, because throttling causes elections.
 resources:
@@ -40,6 +50,13 @@ agents:
   tolerations: []
   # Each subdirectory of this directory on a node is one chunk.
   disks: /mnt/stowage
+  # true: a subdirectory becomes a chunk only once a disk is mounted at it.
+  # false: plain directories do too, unless the node's fstab or mount units expect a disk there. The agents then mount the node's /etc.
+  requireMountPoints: true
+  # The owner of the disks and of the agents' state directory on the nodes.
+  userId: 5707
+  # The agents' process settings, in the form of 'settings'.
+  settings: {}
   # An agent does not start on a node that lacks one of these labels.
   zoneLabel: topology.kubernetes.io/zone
   rackLabel: topology.stowage.io/rack

@@ -78,7 +78,8 @@ echo 'hosts: files dns' >"$root/etc/nsswitch.conf"
 echo "stowage:x:$user:$user::/var/lib/stowage:/" >"$root/etc/passwd"
 echo "stowage:x:$user:" >"$root/etc/group"
 mkdir -m 1777 "$root/tmp"
-mkdir -m 700 "$root/var/lib/stowage"
+# A container that is given another user runs with group 0.
+mkdir -m 770 "$root/var/lib/stowage"
 
 # The same files give the same image.
 pack() { # file, what
@@ -97,7 +98,7 @@ blob() { # moves a file among the blobs, and prints its digest
 # The runtime apart: it stays the same from version to version.
 pack image/system.tar -c --owner=0 --group=0 --exclude=./opt/stowage --exclude=./usr/share/doc/stowage --exclude=./var/lib/stowage .
 pack image/system.tar -r --owner=0 --group=0 ./opt/stowage/lib/runtime
-pack image/system.tar -r --owner=$user --group=$user ./var/lib/stowage
+pack image/system.tar -r --owner=$user --group=0 ./var/lib/stowage
 pack image/program.tar -c --owner=0 --group=0 --exclude=./opt/stowage/lib/runtime ./opt/stowage ./usr/share/doc/stowage
 system_content=$(digest image/system.tar)
 program_content=$(digest image/program.tar)

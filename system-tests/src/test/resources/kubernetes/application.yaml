@@ -1,4 +1,4 @@
-# A pod for the test's clients, and the claim for backups.
+# A pod for the test's clients.
 apiVersion: v1
 kind: Pod
 metadata: {name: application}
@@ -18,10 +18,3 @@ spec:
       secret: {secretName: stowage-operator, defaultMode: 0440}
     - name: agent
       secret: {secretName: stowage-agent, defaultMode: 0440}
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: backups}
-spec:
-  accessModes: [ReadWriteOnce]
-  resources: {requests: {storage: 1Gi}}

@@ -1,9 +1,23 @@
 #!/usr/bin/env bash
-# Runs a one-node Kubernetes in the current directory: node.sh IMAGE-ARCHIVE. It prints 'started', and ends when its input does.
+# Runs a one-node Kubernetes in the current directory: node.sh IMAGE-ARCHIVE FAMILIES, as in 'IPv6 IPv4'.
+# It prints 'started', and ends when its input does.
 # It has its own namespaces and cgroup subtree, and no route out. The components' logs are in ./logs.
 set -euo pipefail
-address=10.244.0.1
-api=10.96.0.1
+read -ra families <<<"$2"
+declare -A addresses=([IPv4]=10.244.0.1 [IPv6]=fd00:244::1)
+declare -A apis=([IPv4]=10.96.0.1 [IPv6]=fd00:96::1)
+declare -A prefixes=([IPv4]=24 [IPv6]=112)
+address=${addresses[${families[0]}]}
+api=${apis[${families[0]}]}
+api_url=https://$api
+[ "${families[0]}" = IPv4 ] || api_url="https://[$api]"
+
+node_addresses='' service_ranges='' pod_ranges=''
+for family in "${families[@]}"; do
+  node_addresses+=,${addresses[$family]}
+  service_ranges+=,${apis[$family]%1}0/${prefixes[$family]}
+  pod_ranges+=",[{\"subnet\": \"${addresses[$family]%1}0/${prefixes[$family]}\"}]"
+done
 
 # Each controller list of cgroup v1 with this process's cgroup, or nothing with v2.
 hierarchies() {
@@ -29,7 +43,7 @@ run_in_namespaces() {
 }
 
 isolate_files() {
-  local v1 controllers setting resolver
+  local v1 controllers setting
   v1=$(hierarchies | cut -d ' ' -f 1)
   umount --recursive --lazy /sys
   mount -t sysfs -o ro none /sys
@@ -50,29 +64,33 @@ isolate_files() {
     cat "$setting" >"sysctl/${setting##*/}"
     mount --bind "sysctl/${setting##*/}" "$setting"
   done
-  resolver=$(readlink -m /etc/resolv.conf)
+  # The node has its own /etc, so that a test can write its fstab.
+  mkdir etc etc-work
+  mount -t overlay -o "lowerdir=/etc,upperdir=$PWD/etc,workdir=$PWD/etc-work" none /etc
+  rm -f /etc/fstab /etc/resolv.conf
+  echo "nameserver $address" >/etc/resolv.conf
   mount --bind lib /var/lib
   mount --bind logs /var/log
   mount -t tmpfs none /run
-  echo "nameserver $address" >resolv.conf
-  case $resolver in
-  /run/*) install -D resolv.conf "$resolver" ;;
-  *) mount --bind resolv.conf "$resolver" ;;
-  esac
   mount --make-rshared /
 }
 
 # The API server listens on its service address itself. All other services are headless, so kube-proxy is not needed.
 create_network() {
+  local family
   hostname node
+  # An IPv6 address would be unusable until it has been checked for duplicates.
+  [ "${families[*]}" = IPv4 ] || tee /proc/sys/net/ipv6/conf/{all,default}/accept_dad <<<0 >/dev/null
   ip link set lo up
   ip link add pods address 02:00:00:00:57:07 mtu 1450 up type bridge
-  ip address add $address/24 dev pods
-  ip address add $api/32 dev lo
+  for family in "${families[@]}"; do
+    ip address add "${addresses[$family]}/${prefixes[$family]}" dev pods
+  done
+  ip address add "$api" dev lo
   mkdir cni
   cat >cni/pods.conflist <<END
-{"cniVersion": "1.0.0", "name": "pods", "plugins": [{"type": "bridge", "bridge": "pods", "mtu": 1450,
-  "ipam": {"type": "host-local", "subnet": "${address%.1}.0/24", "routes": [{"dst": "0.0.0.0/0", "gw": "$address"}]}}]}
+{"cniVersion": "1.0.0", "name": "pods", "plugins": [{"type": "bridge", "bridge": "pods", "mtu": 1450, "isDefaultGateway": true,
+  "ipam": {"type": "host-local", "ranges": [${pod_ranges#,}]}}]}
 END
 }
 
@@ -96,17 +114,18 @@ start_control_plane() {
   cat >"$KUBECONFIG" <<END
 apiVersion: v1
 kind: Config
-clusters: [{name: test, cluster: {server: "https://$api", certificate-authority: "$PWD/api.crt"}}]
+clusters: [{name: test, cluster: {server: "$api_url", certificate-authority: "$PWD/api.crt"}}]
 users: [{name: test, user: {client-certificate: "$PWD/api.crt", client-key: "$PWD/api.key"}}]
 contexts: [{name: test, context: {cluster: test, user: test}}]
 current-context: test
 END
   start etcd --data-dir /run/etcd
-  start kube-apiserver --etcd-servers http://127.0.0.1:2379 --advertise-address $address --secure-port 443 \
-    --service-cluster-ip-range "${api%.1}.0/24" --authorization-mode RBAC --client-ca-file api.crt \
+  start kube-apiserver --etcd-servers http://127.0.0.1:2379 --advertise-address "$address" --secure-port 443 \
+    --service-cluster-ip-range "${service_ranges#,}" --authorization-mode RBAC --client-ca-file api.crt \
     --tls-cert-file api.crt --tls-private-key-file api.key --kubelet-preferred-address-types InternalIP \
+    --feature-gates MutatingAdmissionPolicy=true --runtime-config admissionregistration.k8s.io/v1beta1=true \
     --kubelet-client-certificate api.crt --kubelet-client-key api.key \
-    --service-account-issuer "https://$api" --service-account-key-file api.key --service-account-signing-key-file api.key
+    --service-account-issuer "$api_url" --service-account-key-file api.key --service-account-signing-key-file api.key
   await kubectl get --raw /readyz
   start kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 --root-ca-file api.crt \
     --flex-volume-plugin-dir /var/lib/volume-plugins
@@ -155,7 +174,7 @@ END
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 authentication: {x509: {clientCAFile: api.crt}}
-clusterDNS: [$address]
+clusterDNS: ["$address"]
 clusterDomain: cluster.local
 evictionHard: {nodefs.available: 1Gi}
 failSwapOn: false
@@ -164,7 +183,7 @@ makeIPTablesUtilChains: false
 oomScoreAdj: 0
 volumePluginDir: /var/lib/volume-plugins
 END
-  start kubelet --config kubelet.yaml --kubeconfig "$KUBECONFIG" --node-ip $address
+  start kubelet --config kubelet.yaml --kubeconfig "$KUBECONFIG" --node-ip "${node_addresses#,}"
   await kubectl wait --for condition=Ready node/node
   await kubectl get serviceaccount default
 }
@@ -204,7 +223,11 @@ isolate_files
 create_network
 start_control_plane
 start_node "$1"
-volumes | kubectl create -f - >logs/volumes.log
+{
+  volumes | kubectl create -f -
+  kubectl create namespace storage
+  kubectl config set-context --current --namespace storage
+} >logs/objects.log
 echo started
 # The shell reaps orphans while it waits.
 cat

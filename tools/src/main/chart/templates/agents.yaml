@@ -1,6 +1,11 @@
 {{- if .Values.agents.nodeSelector }}
+{{- $name := include "stowage.name" . }}
+{{- $fixed := list "agent.node-name" "agent.data-ip" "agent.zone" "agent.rack" "agent.chunk-directories" "agent.require-mount-points" "agent.host-root" }}
+{{- /* 'helm upgrade --reuse-values' supplies no defaults for new values. */}}
+{{- $requireMountPoints := dig "requireMountPoints" true .Values.agents }}
+{{- $userId := .Values.agents.userId | default 5707 | int64 }}
 {{- $labels := include "stowage.labels" (list . "agent") }}
-{{- $role := printf "stowage:%s:%s-agent" .Release.Namespace .Release.Name -}}
+{{- $role := printf "stowage:%s:%s-agent" .Release.Namespace $name -}}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -21,7 +26,7 @@ metadata:
   labels: {{ $labels }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ quote $role }}}
 subjects:
-  - {kind: ServiceAccount, name: {{ .Release.Name }}-agent, namespace: {{ quote .Release.Namespace }}}
+  - {kind: ServiceAccount, name: {{ $name }}-agent, namespace: {{ quote .Release.Namespace }}}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -36,9 +41,9 @@ spec:
     metadata:
       labels: {{ $labels }}
     spec:
-      {{- include "stowage.pod" . | nindent 6 }}
+      {{- include "stowage.pod" (list . $userId) | nindent 6 }}
       {{- include "stowage.placement" .Values.agents | nindent 6 }}
-      serviceAccountName: {{ .Release.Name }}-agent
+      serviceAccountName: {{ $name }}-agent
       # Agents probe each other at their nodes' addresses.
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
@@ -80,19 +85,36 @@ spec:
             - {name: DISKS, value: {{ clean .Values.agents.disks | quote }}}
             - {name: STOWAGE_AGENT_NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
             - {name: STOWAGE_AGENT_DATA_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
+            {{- /* An agent of 0.6 refuses variables that it does not know. */}}
+            {{- if not (.Values.image.tag | default "" | hasPrefix "0.6.") }}
+            {{- if $requireMountPoints }}
+            - {name: STOWAGE_AGENT_REQUIRE_MOUNT_POINTS, value: "true"}
+            {{- else }}
+            - {name: STOWAGE_AGENT_HOST_ROOT, value: /host}
+            {{- end }}
+            {{- end }}
+            {{- include "stowage.settings" (list . "agents.settings" .Values.agents.settings $fixed) | indent 12 }}
           resources: *resources
           volumeMounts:
             - {name: state, mountPath: /var/lib/stowage}
             - {name: credentials, mountPath: /etc/stowage, readOnly: true}
             # With one volume for each disk, an unmounted disk would look like an empty replacement.
             - {name: disks, mountPath: {{ clean .Values.agents.disks | quote }}, mountPropagation: HostToContainer}
+            {{- if not $requireMountPoints }}
+            - {name: host-etc, mountPath: /host/etc, readOnly: true}
+            {{- end }}
             - {name: tmp, mountPath: /tmp}
       volumes:
         {{- include "stowage.volumes" (list . "agent") | nindent 8 }}
         - name: state
-          hostPath: {path: /var/lib/{{ .Release.Name }}-agent, type: Directory}
+          hostPath: {path: /var/lib/{{ $name }}-agent, type: Directory}
         - name: disks
           hostPath: {path: {{ clean .Values.agents.disks | quote }}, type: Directory}
+        {{- if not $requireMountPoints }}
+        # The node's fstab and mount units say which directories are waiting for a disk. A mount of fstab alone would miss edits.
+        - name: host-etc
+          hostPath: {path: /etc, type: Directory}
+        {{- end }}
         - name: account
           projected:
             sources:

@@ -1,4 +1,5 @@
-{{- if .Values.backup.claim -}}
+{{- if .Values.backup.claim }}
+{{- $name := include "stowage.name" . -}}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -15,7 +16,7 @@ spec:
         metadata:
           labels: {{ include "stowage.labels" (list . "backup") }}
         spec:
-          {{- include "stowage.pod" . | nindent 10 }}
+          {{- include "stowage.pod" (list . (include "stowage.userId" .)) | nindent 10 }}
           {{- include "stowage.placement" .Values | nindent 10 }}
           restartPolicy: Never
           containers:
@@ -42,14 +43,14 @@ metadata:
   {{- include "stowage.metadata" (list . "-backup-files" "backup-files") | nindent 2 }}
 spec:
   replicas: 0
-  serviceName: {{ .Release.Name }}-backup-files
+  serviceName: {{ $name }}-backup-files
   selector:
     matchLabels: {{ include "stowage.labels" (list . "backup-files") }}
   template:
     metadata:
       labels: {{ include "stowage.labels" (list . "backup-files") }}
     spec:
-      {{- include "stowage.pod" . | nindent 6 }}
+      {{- include "stowage.pod" (list . (include "stowage.userId" .)) | nindent 6 }}
       {{- include "stowage.placement" .Values | nindent 6 }}
       terminationGracePeriodSeconds: 1
       containers:

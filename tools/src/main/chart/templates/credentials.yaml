@@ -1,9 +1,9 @@
-{{- /* Checks the Secrets, or creates them for a new cluster. They are hooks, which no upgrade, rollback or uninstallation touches. */}}
-{{- $name := .Release.Name }}
+{{- /* Checks the Secrets, or creates them for a new cluster. They are hooks, which no later upgrade, rollback or uninstallation touches. */}}
+{{- $name := include "stowage.name" . }}
 {{- $namespace := .Release.Namespace }}
-{{- $page := "in docs/operating/kubernetes.md" }}
+{{- $page := "docs/operating/kubernetes-credentials.md" }}
 {{- if not (regexMatch "^[a-z][-a-z0-9]{0,38}$" $name) }}
-{{- fail "the release name must begin with a letter, and have no dots and at most 39 characters" }}
+{{- fail (printf "the name '%s' must begin with a letter, and have no dots and at most 39 characters. Use another release name, or set fullnameOverride" $name) }}
 {{- end }}
 
 {{- $hosts := list }}
@@ -20,19 +20,33 @@
 
 {{- if $existing }}
   {{- $found := dig "data" "stowage.conf" "" $existing | b64dec | regexFind `(?m)^ *(cluster\.)?members *=.*` | regexFind `\d+=[^"\s]+` }}
-  {{- if ne $found $members }}
-  {{- fail (printf "the members cannot change: the Secret %s-member lists '%s', but the values give '%s'. See 'Change the number of members' %s" $name $found $members $page) }}
+  {{- $domain := regexFind `^0=[^:]+` $found | trimPrefix (printf "0=%s-0.%s.%s.svc." $name $name $namespace) }}
+  {{- if and $domain (not (hasPrefix "0=" $domain)) (ne $domain .Values.clusterDomain) }}
+  {{- fail (printf "clusterDomain cannot change: the Secret %s-member was made for '%s', but the values give '%s'. If the members have never started, see 'Correct the cluster domain' in docs/reference/chart.md" $name $domain .Values.clusterDomain) }}
+  {{- else if ne $found $members }}
+  {{- fail (printf "the members cannot change: the Secret %s-member lists '%s', but the values give '%s'. See 'Change the number of members' in docs/operating/kubernetes-maintenance.md" $name $found $members) }}
   {{- end }}
 {{- else if not $claims }}
   {{- if not .Values.existingSecrets }}
-  {{- fail (print "without access to the cluster, each rendering would replace the credentials. Use --dry-run=server, or set existingSecrets=true: see 'Credentials' " $page) }}
+  {{- fail (print "without access to the cluster, each rendering would replace the credentials. Use --dry-run=server, or set existingSecrets=true: see " $page) }}
   {{- end }}
-{{- else if or .Values.existingSecrets .Release.IsUpgrade }}
-  {{- fail (printf "the Secret %s-member is missing. See 'Credentials' %s" $name $page) }}
+{{- else if .Values.existingSecrets }}
+  {{- fail (printf "the Secret %s-member is missing. See %s" $name $page) }}
 {{- else }}
+  {{- /* An upgrade may add this chart to a parent's release, but must not replace a cluster that the release already has. */}}
+  {{- range (lookup "apps/v1" "StatefulSet" $namespace "").items }}
+  {{- $isMembers := hasKey (dig "metadata" "annotations" dict (first (.spec.volumeClaimTemplates | default (list dict)))) "stowage.io/members" }}
+  {{- $release := dig "metadata" "annotations" "meta.helm.sh/release-name" "" . }}
+  {{- $chart := dig "metadata" "annotations" "stowage.io/chart" $.Chart.Name . }}
+  {{- if and $isMembers (eq .metadata.name $name) }}
+  {{- fail (printf "the Secret %s-member is missing. See %s" $name $page) }}
+  {{- else if and $isMembers (eq $release $.Release.Name) (eq $chart $.Chart.Name) }}
+  {{- fail (printf "the name cannot change: this release has the cluster '%s', but the values give '%s'. Set fullnameOverride=%s" .metadata.name $name .metadata.name) }}
+  {{- end }}
+  {{- end }}
   {{- range $claims.items }}
   {{- if regexMatch (printf `^data-%s-\d+$` $name) .metadata.name }}
-  {{- fail (printf "the volume %s belongs to a cluster whose Secret %s-member is missing. See 'Credentials' %s" .metadata.name $name $page) }}
+  {{- fail (printf "the volume %s belongs to a cluster whose Secret %s-member is missing. See %s" .metadata.name $name $page) }}
   {{- end }}
   {{- end }}
 
@@ -55,7 +69,7 @@
 
   {{- range $role, $files := $secrets }}
   {{- if lookup "v1" "Secret" $namespace (print $name "-" $role) }}
-  {{- fail (printf "the Secret %s-%s exists, but %s-member is missing. See 'Credentials' %s" $name $role $name $page) }}
+  {{- fail (printf "the Secret %s-%s exists, but %s-member is missing. See %s" $name $role $name $page) }}
   {{- end }}
 ---
 apiVersion: v1
@@ -63,7 +77,7 @@ kind: Secret
 metadata:
   {{- include "stowage.metadata" (list $ (print "-" $role) "credentials") | nindent 2 }}
   annotations:
-    helm.sh/hook: pre-install
+    helm.sh/hook: pre-install,pre-upgrade
     # The members' Secret is created last, so it proves that the set is complete.
     helm.sh/hook-weight: {{ eq $role "member" | ternary 1 0 | quote }}
 data:

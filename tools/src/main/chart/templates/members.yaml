@@ -1,3 +1,5 @@
+{{- $name := include "stowage.name" . }}
+{{- $fixed := list "server.cluster-id" "server.secrets-file" "cluster.members" "cluster.member" "cluster.encryption" "cluster.bootstrap-needs-all" "tls.endpoint" "admin.probe-port" }}
 {{- $labels := include "stowage.labels" (list . "member") -}}
 apiVersion: v1
 kind: Service
@@ -5,6 +7,8 @@ metadata:
   {{- include "stowage.metadata" (list . "" "member") | nindent 2 }}
 spec:
   clusterIP: None
+  # A pod's /etc/hosts has all its addresses. DNS must have them too, so that a member and its peers choose the same one.
+  ipFamilyPolicy: PreferDualStack
   # A member is ready only once it has found the others.
   publishNotReadyAddresses: true
   selector: {{ $labels }}
@@ -36,9 +40,12 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   {{- include "stowage.metadata" (list . "" "member") | nindent 2 }}
+  annotations:
+    # The alias, if a parent chart has this one several times.
+    stowage.io/chart: {{ quote .Chart.Name }}
 spec:
   replicas: {{ .Values.members }}
-  serviceName: {{ quote .Release.Name }}
+  serviceName: {{ quote $name }}
   # A member cannot become ready alone. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
   selector:
@@ -47,7 +54,7 @@ spec:
     metadata:
       labels: {{ $labels }}
     spec:
-      {{- include "stowage.pod" . | nindent 6 }}
+      {{- include "stowage.pod" (list . (include "stowage.userId" .)) | nindent 6 }}
       {{- include "stowage.placement" .Values | nindent 6 }}
       {{- with .Values.antiAffinityLabel }}
       affinity:
@@ -64,14 +71,20 @@ spec:
             - sh
             - -c
             - |
+              while read -r _ host _; do
+                domain=${host#*.{{ $name }}.{{ .Release.Namespace }}.svc.}
+                case $domain in "$host" | {{ .Values.clusterDomain }}) continue ;; esac
+                echo "clusterDomain is {{ .Values.clusterDomain }}, but this cluster's domain is $domain; see 'Correct the cluster domain' in docs/reference/chart.md"
+                break
+              done </etc/hosts
               [ -n "$RESTORING" ] || exec stowage serve --config-dir /etc/stowage
-              echo 'stopped for a restore, by the ConfigMap {{ .Release.Name }}-restoring'
+              echo 'stopped for a restore, by the ConfigMap {{ $name }}-restoring'
               trap exit TERM
               sleep infinity & wait
           env:
             - name: RESTORING
               valueFrom:
-                configMapKeyRef: {name: {{ .Release.Name }}-restoring, key: restoring, optional: true}
+                configMapKeyRef: {name: {{ $name }}-restoring, key: restoring, optional: true}
             - name: STOWAGE_CLUSTER_MEMBER
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
@@ -84,7 +97,7 @@ spec:
             {{- with .Values.javaOptions }}
             - {name: STOWAGE_OPTS, value: {{ quote . }}}
             {{- end }}
-            {{- include "stowage.settings" . | indent 12 }}
+            {{- include "stowage.settings" (list . "settings" .Values.settings $fixed) | indent 12 }}
           ports:
             - {name: tls, containerPort: 5709}
             - {name: probes, containerPort: 5708}

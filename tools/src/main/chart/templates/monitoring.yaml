@@ -1,5 +1,6 @@
 {{- if .Values.monitoring.enabled }}
-{{- $secret := print .Release.Name "-read-only" }}
+{{- $name := include "stowage.name" . }}
+{{- $secret := print $name "-read-only" }}
 {{- $metadata := include "stowage.metadata" (list . "" "monitoring") | fromYaml | merge (dict "labels" (.Values.monitoring.labels | default dict | deepCopy)) -}}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
@@ -18,7 +19,7 @@ spec:
         - {action: replace, sourceLabels: [__meta_kubernetes_pod_name], targetLabel: instance}
       tlsConfig:
         # The members share one certificate.
-        serverName: {{ .Release.Name }}-0.{{ include "stowage.domain" . }}
+        serverName: {{ $name }}-0.{{ include "stowage.domain" . }}
         ca: {secret: {name: {{ $secret }}, key: ca.crt}}
       authorization:
         credentials: {name: {{ $secret }}, key: token}
@@ -27,5 +28,5 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata: {{ toJson $metadata }}
 spec:
-  {{- .Files.Get "alerts.yml" | nindent 2 }}
+  {{- include "stowage.alerts" . | nindent 2 }}
 {{- end }}

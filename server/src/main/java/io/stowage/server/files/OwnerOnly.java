@@ -16,6 +16,7 @@ import java.util.Set;
  */
 public final class OwnerOnly {
     private static final Set<PosixFilePermission> PERMISSIONS = PosixFilePermissions.fromString("rwx------");
+    private static final Set<PosixFilePermission> WITH_GROUP = PosixFilePermissions.fromString("rwxrwx---");
     private static final FileAttribute<?>[] NONE = {};
 
     private OwnerOnly() {}
@@ -46,7 +47,7 @@ public final class OwnerOnly {
      */
     public static List<String> warnings(final Path directory) {
         try {
-            return isPosix(directory) && !PERMISSIONS.containsAll(Files.getPosixFilePermissions(directory))
+            return isPosix(directory) && isAccessibleToOthers(directory)
                     ? List.of("other users of this machine can access " + directory + "; run 'chmod 700 " + directory
                             + "'")
                     : List.of();
@@ -54,6 +55,12 @@ public final class OwnerOnly {
             // The code that uses the directory will report the error.
             return List.of();
         }
+    }
+
+    /** Root's group does not count: the container image grants it access, so that it can run under any user ID. */
+    private static boolean isAccessibleToOthers(final Path directory) throws IOException {
+        final boolean hasRootGroup = Files.getAttribute(directory, "unix:gid").equals(0);
+        return !(hasRootGroup ? WITH_GROUP : PERMISSIONS).containsAll(Files.getPosixFilePermissions(directory));
     }
 
     private static boolean isPosix(final Path directory) {

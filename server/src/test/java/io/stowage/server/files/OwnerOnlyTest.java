@@ -1,6 +1,7 @@
 package io.stowage.server.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.TestServers;
@@ -36,6 +37,18 @@ class OwnerOnlyTest {
         assertThat(OwnerOnly.warnings(open))
                 .containsExactly("other users of this machine can access " + open + "; run 'chmod 700 " + open + "'");
         assertThat(permissions(OwnerOnly.createDirectory(open))).isEqualTo("rwxr-xr-x");
+    }
+
+    @Test
+    void shouldWarnOfAnyGroupButRoots() throws IOException {
+        assumeTrue(Files.getAttribute(scratch, "unix:uid").equals(0), "only root can choose any group");
+        Files.setPosixFilePermissions(scratch, PosixFilePermissions.fromString("rwxrwx---"));
+
+        Files.setAttribute(scratch, "unix:gid", 0);
+        assertThat(OwnerOnly.warnings(scratch)).isEmpty();
+
+        Files.setAttribute(scratch, "unix:gid", 100);
+        assertThat(OwnerOnly.warnings(scratch)).hasSize(1);
     }
 
     private static String permissions(final Path directory) throws IOException {

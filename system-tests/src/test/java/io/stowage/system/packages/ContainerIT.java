@@ -59,6 +59,14 @@ class ContainerIT {
     }
 
     @Test
+    void shouldRunAsAnyUser() throws IOException {
+        final String run = RUN + "--user 1000680000 --shm-size 2g -v assigned:/var/lib/stowage " + IMAGE;
+
+        assertThat(host.run(run + " init && " + run + " serve --seconds 0.1 2>&1"))
+                .doesNotContain("other users");
+    }
+
+    @Test
     void shouldUseTheCollectorAndHeapThatTheUserChose() throws IOException {
         for (final String command : List.of("serve --seconds 0.1", "--version")) {
             assertThat(host.run(RUN + "--shm-size 2g -e 'JAVA_TOOL_OPTIONS=-XX:+UseG1GC -Xmx64m -Xlog:gc,gc+init' "

@@ -60,7 +60,7 @@ class ContainerImageIT {
     }
 
     @Test
-    void shouldMakeTheDataDirectoryPrivateToItsUser() throws Exception {
+    void shouldOpenTheDataDirectoryOnlyToItsUserAndGroupZero() throws Exception {
         final JsonNode manifest = manifest();
 
         final String user =
@@ -74,7 +74,7 @@ class ContainerImageIT {
         assertThat(files.lines().filter(file -> !file.contains(" 0/0 ")))
                 .singleElement()
                 .asString()
-                .startsWith("drwx------ " + user.replace(':', '/'))
+                .startsWith("drwxrwx--- " + user.replaceAll(":.*", "/0 "))
                 .endsWith(" ./var/lib/stowage/");
     }
 

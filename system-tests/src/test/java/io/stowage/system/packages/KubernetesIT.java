@@ -1,8 +1,14 @@
 package io.stowage.system.packages;
 
+import static io.stowage.system.packages.KubernetesManual.BACKUP;
+import static io.stowage.system.packages.KubernetesManual.CREDENTIALS;
+import static io.stowage.system.packages.KubernetesManual.INSTALLATION;
+import static io.stowage.system.packages.KubernetesManual.MAINTENANCE;
+import static io.stowage.system.packages.KubernetesNode.MEMBERS;
+import static io.stowage.system.packages.KubernetesNode.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.tools.cli.Version;
+import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,36 +27,23 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no image was built")
 @Tag("long")
 class KubernetesIT {
-    /** Lets five members fit on one node with two cores. */
-    private static final String SMALL =
-            " --set antiAffinityLabel=,resources.cpu=200m,javaOptions=-XX:TieredStopAtLevel=1";
-
-    private static final String INSTALL = "helm install stowage $CHART" + SMALL;
+    private static final String INSTALL = "helm install stowage $CHART --set " + SMALL;
     private static final String UPGRADE = "helm upgrade stowage $CHART --reset-then-reuse-values";
     private static final String UNINSTALL = "helm uninstall stowage --cascade foreground --wait";
-    private static final String MEMBERS = " pod -l app.kubernetes.io/component=member";
     private static final String SECRETS = " secret -l app.kubernetes.io/component=credentials";
 
     @Test
     void shouldKeepAcknowledgedWritesThroughEveryProcedure(@TempDir final Path scratch) throws IOException {
-        try (KubernetesNode node = new KubernetesNode(scratch)) {
-            try {
-                install(node);
-                new Scenario(node, startLoad(node)).run();
-            } finally {
-                node.printDiagnostics();
-            }
-        }
+        KubernetesNode.with(scratch, "IPv4", node -> {
+            install(node);
+            new Scenario(node, startLoad(node)).run();
+        });
     }
 
     private static void install(final KubernetesNode node) throws IOException {
-        node.run("""
-                kubectl create namespace storage
-                kubectl label namespace storage pod-security.kubernetes.io/enforce=restricted
-                kubectl config set-context --current --namespace storage
-                """);
+        node.run("kubectl label namespace storage pod-security.kubernetes.io/enforce=restricted");
         assertThat(node.run("ip route show default")).isEmpty();
-        assertThat(node.run(manual("Install").replace(" --wait", SMALL + " --wait")))
+        assertThat(node.run(INSTALLATION.commands("Install the chart").replace(" --wait", " --set " + SMALL + " --wait")))
                 .contains("encryption between them is on");
         assertThat(node.run("kubectl exec stowage-0 -- sh -c 'read mtu </sys/class/net/eth0/mtu; echo $mtu'"))
                 .isEqualTo("1450");
@@ -58,7 +51,7 @@ class KubernetesIT {
 
     private static Process startLoad(final KubernetesNode node) throws IOException {
         node.run("""
-                sed "s|IMAGE|$IMAGE|" "$RESOURCES/application.yaml" | kubectl create -f -
+                sed "s|IMAGE|$IMAGE|" "$RESOURCES/application.yaml" | kubectl create -f - -f "$RESOURCES/backups.yaml"
                 kubectl wait --for condition=Ready pod/application --timeout 5m
                 kubectl cp "$CLASSES" application:/tmp/classes
                 """);
@@ -68,14 +61,6 @@ class KubernetesIT {
                         + " @/opt/stowage/lib/jvm.options -cp '/tmp/classes:/opt/stowage/lib/*' "
                         + ComposeLoad.class.getName() + ' ' + seed + " 2>logs/load.log")
                 .start();
-    }
-
-    private static String manual(final String heading) throws IOException {
-        return Manual.codeBlock("operating/kubernetes.md", heading)
-                .replaceAll("(?<=stowage-)\\d+\\.\\d+\\.\\d+", Version.text())
-                .replace("registry.example.org", "localhost")
-                .replace("NAMESPACE", "storage")
-                .replace("NODE", "node");
     }
 
     private interface Action {
@@ -89,8 +74,8 @@ class KubernetesIT {
             node.run(stowage("config set RESTORE_WAIT_MS 0"));
             node.run(stowage("pool create before-backup"));
             step("refusals", this::refuseMistakes);
-            step("monitoring", this::scrape);
-            step("leader", () -> underWrites(() -> deletePods(" pod " + leader())));
+            step("alerts", () -> underWrites(this::raiseAlerts));
+            step("leader", () -> underWrites(() -> deletePods(" pod " + node.leader())));
             step("all-pods", () -> underWrites(() -> deletePods(MEMBERS)));
             step("volume", () -> underWrites(this::replaceLeader));
             step("rollback", () -> underWrites(this::rollBack));
@@ -131,49 +116,57 @@ class KubernetesIT {
             assertThat(node.run("kubectl exec stowage-0 -- ls /etc/stowage").lines())
                     .containsExactly("ca.crt", "secrets", "stowage.conf", "tls.crt", "tls.key");
 
-            // With the default values, members do not share a node, and so two of these stay pending.
-            node.run("helm install other $CHART -n other --create-namespace");
-            node.await("kubectl -n other events", "didn't match pod anti-affinity rules");
-            node.run("helm uninstall other -n other");
-        }
-
-        /** Scrapes each member as the ServiceMonitor tells Prometheus to. */
-        private void scrape() throws IOException {
-            final String metrics = node.run("""
-                    helm template stowage $CHART --set existingSecrets=true,monitoring.enabled=true -s templates/monitoring.yaml |
-                      kubectl label --local -f - rendered=yes -o json | jq -s 'map({(.kind): .spec}) | add' >monitoring.json
-                    jq -r '.PrometheusRule.groups[].rules[].alert' monitoring.json
-                    field() { jq -r ".ServiceMonitor.endpoints[0].$1" monitoring.json; }
-                    secret() { kubectl get secret "$(field $1.name)" -o json | jq -r --arg key "$(field $1.key)" '.data[$key] | @base64d'; }
-                    secret tlsConfig.ca.secret >scrape.crt
-                    labels=$(jq -r '.ServiceMonitor.selector.matchLabels | to_entries | map(.key + "=" + .value) | join(",")' monitoring.json)
-                    for target in $(kubectl get endpointslices -l "$labels" -o json |
-                      jq -r --arg port "$(field port)" '.items[] | .endpoints[].addresses[0] + ":" + (.ports[] | select(.name == $port).port | tostring)'); do
-                      curl -fsS --cacert scrape.crt --oauth2-bearer "$(secret authorization.credentials)" \
-                        --connect-to "::$target" "$(field scheme)://$(field tlsConfig.serverName)/metrics"
-                    done
-                    """);
-            assertThat(metrics).contains("StowageHasNoLeader");
-            assertThat(metrics.lines().filter(line -> line.startsWith("stowage_ready ")))
-                    .hasSize(3);
-
             final String pod = "curl -fsS http://" + addresses(" pod stowage-0");
             assertThat(node.refusal(pod + ":5708/metrics")).contains("404");
             assertThat(node.refusal(pod + ":5710/metrics")).contains("connect");
         }
 
+        /** A second release of the same name has no leader, and the first has a member that cannot be scheduled. */
+        private void raiseAlerts() throws IOException {
+            Subprocess.assumeInstalled("prometheus");
+            node.run("kubectl create -f $RESOURCES/operator-types.yaml; kubectl wait --for condition=Established crd --all");
+            node.run(INSTALLATION.commands("Monitor the cluster"));
+            // With the default values, members do not share a node, and so two of these stay pending.
+            node.run("helm install stowage $CHART -n other --create-namespace --set monitoring.enabled=true");
+            node.await("kubectl -n other events", "didn't match pod anti-affinity rules");
+            final String prometheus = node.run("bash $RESOURCES/prometheus.sh");
+            node.await(query("count(stowage_ready{namespace='storage'} == 1)", ".value[1]"), "[3]");
+            final String alerts = "ALERTS{alertname=~'StowageHasNoLeader|StowageMemberMissing'";
+            node.await(query(alerts + ",namespace='storage'}", ".metric.alertname"), "[]");
+
+            node.run("kubectl cordon node; kubectl delete pod stowage-2");
+
+            node.await(
+                    query(alerts + ",alertstate='firing'}", ".metric.namespace + \":\" + .metric.alertname"),
+                    "[other:StowageHasNoLeader other:StowageMemberMissing other:StowageMemberMissing"
+                            + " storage:StowageMemberMissing]");
+            assertThat(node.run(query(alerts + ",namespace='storage'}", ".metric.instance")))
+                    .isEqualTo("[stowage-2]");
+            assertThat(node.run("kubectl get pod stowage-2")).contains("Pending");
+
+            node.run("helm uninstall stowage -n other; kubectl uncordon node");
+            node.await(query(alerts + ",namespace='storage'}", ".metric.alertname"), "[]");
+            node.run("kill " + prometheus);
+        }
+
+        /** Returns a command that prints one field of each result of a query, sorted and in brackets. */
+        private static String query(final String expression, final String field) {
+            return "curl -fsS http://127.0.0.1:9090/api/v1/query --data-urlencode \"query=" + expression + '"'
+                    + " | jq -r '[.data.result[] | " + field + "] | sort | \"[\" + join(\" \") + \"]\"'";
+        }
+
         private void deletePods(final String pods) throws IOException {
             final String before = addresses(pods);
             node.run("kubectl delete" + pods);
-            awaitMembers(3);
+            node.awaitMembers(3);
             assertThat(addresses(pods).lines())
                     .doesNotContainAnyElementsOf(before.lines().toList());
         }
 
         private void replaceLeader() throws IOException {
-            final String pod = leader();
-            node.run(manual("Replace a member").replace("stowage-2", pod));
-            awaitMembers(3);
+            final String pod = node.leader();
+            node.run(MAINTENANCE.commands("Replace a member").replace("stowage-2", pod));
+            node.awaitMembers(3);
             assertThat(node.run("kubectl logs " + pod)).contains("has fetched the state");
         }
 
@@ -187,13 +180,13 @@ class KubernetesIT {
                       kubectl create --raw /api/v1/namespaces/storage/pods/stowage-0/eviction -f -
                     """)).contains("disruption budget");
             node.run("helm rollback stowage --wait");
-            awaitMembers(3);
+            node.awaitMembers(3);
             assertThat(addresses(" pod stowage-0 stowage-1")).isEqualTo(others);
         }
 
         private void upgrade() throws IOException {
             node.run("ctr -n k8s.io images tag $IMAGE localhost/stowage:next");
-            node.run(manual("Upgrade").replace("--wait", "--set image.tag=next,settings.limits.pools=99 --wait"));
+            node.run(MAINTENANCE.commands("Upgrade").replace("--wait", "--set image.tag=next,settings.limits.pools=99 --wait"));
             assertThat(node.run("kubectl get" + MEMBERS + " -o jsonpath={..spec.containers[0].image}")
                             .split(" ", -1))
                     .containsOnly("localhost/stowage:next");
@@ -208,10 +201,10 @@ class KubernetesIT {
             underWrites(() -> backUp("stowage", "busy"));
             // The load can verify only a backup that has all its writes.
             backUp("stowage", "idle");
-            node.run(manual("Back up"));
+            node.run(BACKUP.commands("Copy the backup"));
             node.run(stowage("pool create after-backup"));
             node.run("cp -r backup foreign; sed -i 's/cluster-id = \"./cluster-id = \"x/' foreign/backup.conf");
-            assertThat(node.refusal(manual("Restore").replace(" backup", " foreign")))
+            assertThat(node.refusal(BACKUP.commands("Restore").replace(" backup", " foreign")))
                     .contains("is a backup of cluster x");
             final String pods = addresses(MEMBERS);
             assertThat(node.refusal("stowage/restore.sh stowage backup </dev/null"))
@@ -221,7 +214,7 @@ class KubernetesIT {
                     .contains("is damaged");
             assertThat(addresses(MEMBERS)).isEqualTo(pods);
 
-            node.run("exec <<<stowage\n" + manual("Restore"));
+            node.run("exec <<<stowage\n" + BACKUP.commands("Restore"));
 
             assertThat(node.run(stowage("pool list"))).contains("before-backup").doesNotContain("after-backup");
             assertThat(node.run("kubectl exec stowage-1 -- sh -c 'ls /var/lib/stowage/before-*'"))
@@ -236,10 +229,10 @@ class KubernetesIT {
         }
 
         private void loseMajority() throws IOException {
-            final String survivor = leader();
+            final String survivor = node.leader();
             node.run("kubectl delete $(printf '%s\\n' {pvc/data-,pod/}stowage-{0,1,2} | grep -v " + survivor + ')');
             node.await("kubectl logs -l app.kubernetes.io/component=member", "run 'stowage cluster restore'");
-            final String restore = "exec <<<stowage\n" + manual("Restore").replace(" backup", " pod/" + survivor);
+            final String restore = "exec <<<stowage\n" + BACKUP.commands("Restore").replace(" backup", " pod/" + survivor);
             // The connection is lost when two members have their new state.
             assertThat(node.refusal("""
                     kubectl() { [[ $* != 'exec stowage-2 '*'mv -T'* ]] && command kubectl "$@"; }
@@ -253,14 +246,17 @@ class KubernetesIT {
             node.run("""
                     install -d -o 5707 /var/lib/stowage-agent
                     for disk in a 'b c'; do mount --mkdir -t tmpfs -o size=4g,uid=5707 none "/var/lib/disks/$disk"; done
+                    install -d -o 5707 /var/lib/disks/failed
                     """);
-            node.run(manual("Agents")
+            node.run(INSTALLATION.commands("Start the agents")
                     .replace(" topology.stowage.io/rack=rack-7", "")
                     .replace("--wait", "--set agents.disks=/var/lib/disks"));
             node.await("kubectl logs daemonset/stowage-agent -c location", "kubectl label node node topology.stowage");
             node.run("kubectl label node node topology.stowage.io/rack=rack-7");
             node.await("ls /var/lib/disks/b*", "stowage-chunk");
             assertThat(node.run(stowage("node show node"))).contains("zone-a", "rack-7", "10201", "10202");
+            node.await("kubectl logs daemonset/stowage-agent", "nothing is mounted at /var/lib/disks/failed");
+            assertThat(node.run("ls /var/lib/disks/failed")).isEmpty();
 
             node.run("umount --lazy /var/lib/disks/a; chown 5707 /var/lib/disks/a");
             node.run("kubectl delete pod -l app.kubernetes.io/component=agent");
@@ -271,29 +267,44 @@ class KubernetesIT {
         /** This also covers lost Secrets, and those of {@code stowage init}. */
         private void resize() throws IOException {
             backUp("last", "last");
-            node.run("rm -rf backup\n" + manual("Back up"));
+            node.run("rm -rf backup\n" + BACKUP.commands("Copy the backup"));
             node.run("helm get values stowage -o yaml >values.yaml; kubectl delete" + SECRETS);
             assertThat(node.refusal(UPGRADE)).contains("stowage-member is missing");
             node.run(UNINSTALL);
             assertThat(node.refusal(INSTALL)).contains("the volume data-stowage-0 belongs to a cluster");
 
             final String cluster = node.run("sed -n 's/^ *cluster-id = //p' backup/backup.conf");
-            node.run(manual("Credentials").replace("0 1 2", "0 1 2 3 4").replace("init", "init --cluster " + cluster));
+            node.run(CREDENTIALS.commands("Supply your own").replace("0 1 2", "0 1 2 3 4").replace("init", "init --cluster " + cluster));
             node.run("kubectl create configmap stowage-restoring --from-literal restoring=true");
             node.run(INSTALL + " -f values.yaml --set members=5,existingSecrets=true");
-            node.run(manual("Restore"));
+            node.run(BACKUP.commands("Restore"));
 
-            awaitMembers(5);
+            node.awaitMembers(5);
             assertThat(node.run(stowage("pool list"))).contains("before-backup");
             assertThat(node.run(stowage("health"))).doesNotContain("CERTIFICATE");
             backUp("five", "five");
+            renewCertificates();
+        }
+
+        private void renewCertificates() throws IOException {
+            final String expiry = "openssl s_client -connect " + addresses(" pod stowage-0")
+                    + ":5709 </dev/null 2>/dev/null | openssl x509 -noout -enddate";
+            final String before = node.run(expiry);
+
+            node.run(CREDENTIALS.commands("Renew the certificates"));
+
+            final String renewed = node.run("openssl x509 -in files/member-0/tls.crt -noout -enddate");
+            assertThat(renewed).isNotEqualTo(before);
+            node.await(expiry, renewed);
+            node.awaitMembers(5);
+            assertThat(node.run(stowage("health"))).doesNotContain("CERTIFICATE");
         }
 
         /** Afterwards, the cluster must hold every reservation that was acknowledged since the installation. */
         private void underWrites(final Action action) throws IOException {
             ask("reserve");
             action.run();
-            awaitMembers(3);
+            node.awaitMembers(3);
             ask("verify");
         }
 
@@ -306,19 +317,8 @@ class KubernetesIT {
                     .startsWith("ok");
         }
 
-        private void awaitMembers(final int count) throws IOException {
-            final String status = "kubectl get" + MEMBERS + " -o jsonpath={..containerStatuses[0].";
-            node.await(status + "ready}", "true ".repeat(count).strip());
-            // The restart policy would hide a crash, or a kill by a probe.
-            assertThat(node.run(status + "restartCount}")).as("restarts").matches("[0 ]+");
-        }
-
         private String addresses(final String pods) throws IOException {
             return node.run("kubectl get" + pods + " --no-headers -o custom-columns=:status.podIP");
-        }
-
-        private String leader() throws IOException {
-            return "stowage-" + node.run(stowage("cluster leader --json") + " | jq .member");
         }
 
         private String credentials() throws IOException {

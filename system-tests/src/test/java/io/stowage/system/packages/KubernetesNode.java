@@ -13,6 +13,11 @@ import java.util.concurrent.TimeUnit;
 
 /** A one-node Kubernetes with the image loaded, as {@code kubernetes/node.sh} runs it. It ends with this JVM. */
 final class KubernetesNode implements AutoCloseable {
+    /** The values that let five members fit on one node with two cores. */
+    static final String SMALL = "antiAffinityLabel=,resources.cpu=200m,javaOptions=-XX:TieredStopAtLevel=1";
+
+    static final String MEMBERS = " pod -l app.kubernetes.io/component=member";
+
     private static final String CHART = "stowage-" + Version.text() + "-chart.tgz";
     private static final Path RESOURCES = PodmanHost.ROOT.resolve("system-tests/src/test/resources/kubernetes");
     private static final long TIMEOUT_SECONDS = Long.getLong("tests.kubernetes.timeout", 600);
@@ -20,14 +25,32 @@ final class KubernetesNode implements AutoCloseable {
     private final Path directory;
     private final Process script;
 
-    /** Starts a node in an empty directory, or skips the test if this machine lacks the programs or the rights. */
-    KubernetesNode(final Path directory) throws IOException {
+    interface Use {
+        void accept(KubernetesNode node) throws IOException;
+    }
+
+    /**
+     * Runs a node in an empty directory, or skips the test if this machine lacks the programs or the rights.
+     *
+     * @param families the address families, as in {@code IPv6 IPv4}. The first is the primary one.
+     */
+    static void with(final Path directory, final String families, final Use use) throws IOException {
+        try (KubernetesNode node = new KubernetesNode(directory, families)) {
+            try {
+                use.accept(node);
+            } finally {
+                node.printDiagnostics();
+            }
+        }
+    }
+
+    private KubernetesNode(final Path directory, final String families) throws IOException {
         Subprocess.assumeInstalled("kubelet", "kubectl", "helm", "etcd", "coredns", "containerd", "catatonit", "jq");
         assumeTrue(Subprocess.succeeds("unshare", "--net", "--mount", "true"), "no right to create namespaces");
         this.directory = directory;
         final Path built = PodmanHost.ROOT.resolve("tools/target");
         Files.copy(built.resolve(CHART), directory.resolve(CHART));
-        script = program("bash", RESOURCES + "/node.sh", built + "/stowage-" + Version.text() + "-image.tar")
+        script = program("bash", RESOURCES + "/node.sh", built + "/stowage-" + Version.text() + "-image.tar", families)
                 .start();
         final StringBuilder output = new StringBuilder();
         assertThat(script.inputReader()
@@ -85,7 +108,19 @@ final class KubernetesNode implements AutoCloseable {
                 .runChecked();
     }
 
-    void printDiagnostics() throws IOException {
+    void awaitMembers(final int count) throws IOException {
+        final String status = "kubectl get" + MEMBERS + " -o jsonpath={..containerStatuses[0].";
+        await(status + "ready}", "true ".repeat(count).strip());
+        // The restart policy would hide a crash, or a kill by a probe.
+        assertThat(run(status + "restartCount}")).as("restarts").matches("[0 ]+");
+    }
+
+    /** Returns the name of the leader's pod. */
+    String leader() throws IOException {
+        return "stowage-" + run("kubectl exec stowage-0 -- stowage cluster leader --json --timeout 120 | jq .member");
+    }
+
+    private void printDiagnostics() throws IOException {
         System.out.println(shell("""
                 set +e
                 kubectl get pods,pvc -o wide

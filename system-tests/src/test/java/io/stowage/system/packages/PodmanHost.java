@@ -97,7 +97,7 @@ final class PodmanHost implements AutoCloseable {
             assertThat(namespaces.inputReader().readLine()).isEqualTo("started");
             final PodmanHost host = new PodmanHost(directory, namespaces);
             assertThat(host.run("ip route")).isEmpty();
-            host.run(manual("Containers"));
+            host.run(manual("Load the image"));
             return host;
         } catch (final IOException | AssertionError e) {
             namespaces.destroyForcibly();
