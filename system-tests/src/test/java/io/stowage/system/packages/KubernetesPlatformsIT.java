@@ -55,7 +55,7 @@ class KubernetesPlatformsIT {
                     + " kubectl wait --for condition=Complete --timeout 5m job/first");
             prepareDisk(node);
             node.run(upgradeParent(AGENTS));
-            awaitChunk(node, "fd00:244::1");
+            awaitChunk(node, "fd00:244:0:0:0:0:0:1");
         });
     }
 
@@ -99,7 +99,7 @@ class KubernetesPlatformsIT {
 
             node.awaitMembers(3);
             assertThat(node.run(FAMILIES)).isEqualTo("IPv6");
-            awaitChunk(node, "fd00:244::1");
+            awaitChunk(node, "fd00:244:0:0:0:0:0:1");
             assertPlainDirectoriesFollowFstab(node);
         });
     }
