@@ -102,9 +102,10 @@ void ChunkDriver::checkDisk() const {
     if (context_.directory.empty()) {
         throw std::logic_error("the disk cannot be checked without ChunkClient::Context::directory");
     }
-    std::unique_lock<std::mutex> lock(storedMutex_);
-    const ChunkIdentity own = stored_;
-    lock.unlock();
+    const ChunkIdentity own = [this] {
+        const std::lock_guard<std::mutex> lock(storedMutex_);
+        return stored_;
+    }();
     if (own.chunk == 0) {
         throw std::runtime_error("the chunk's identity has not been stored in " + context_.directory + " yet");
     }

@@ -3,6 +3,7 @@
 
 #include "repairs.hpp"
 
+#include <cstdint>
 #include <deque>
 
 namespace volumes {
@@ -36,7 +37,7 @@ private:
     };
 
     /// Of the first waiting command.
-    enum class State { Ready, Reserving, Writing };
+    enum class State : std::uint8_t { Ready, Reserving, Writing };
 
     bool run(const Command &command);
     bool reserve(const std::string &volume, std::uint32_t extents);

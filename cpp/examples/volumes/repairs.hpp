@@ -1,6 +1,8 @@
 #ifndef VOLUMES_REPAIRS_HPP
 #define VOLUMES_REPAIRS_HPP
 
+#include <cstdint>
+
 #include "disk_comparison.hpp"
 #include "replicas.hpp"
 
@@ -28,7 +30,7 @@ public:
 
 private:
     /// In the order of urgency.
-    enum class Need { Nothing, Drain, RebuildInPlace, Rebuild };
+    enum class Need : std::uint8_t { Nothing, Drain, RebuildInPlace, Rebuild };
 
     void onChunk(const stowage::ChunkStatus &chunk);
     Need needOf(Replica replica);

@@ -5,6 +5,7 @@
 #include "connection_pool.hpp"
 
 #include <chrono>
+#include <cstdint>
 
 namespace stowage {
 
@@ -16,7 +17,7 @@ class Standby {
 public:
     using Time = std::chrono::steady_clock::time_point;
 
-    enum class State {
+    enum class State : std::uint8_t {
         Disconnected,    ///< There is no connection until a pause has passed.
         Connecting,      ///< The TCP or TLS handshake is in progress.
         Authenticating,  ///< The request is sent.

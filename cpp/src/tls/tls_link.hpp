@@ -3,6 +3,7 @@
 
 #include "framed_stream.hpp"
 
+#include <cstdint>
 #include <deque>
 #include <map>
 #include <mutex>
@@ -24,7 +25,7 @@ private:
     friend class TlsLink;
 
     struct Inbox {
-        enum class State { Opening, Open, Overflowed };
+        enum class State : std::uint8_t { Opening, Open, Overflowed };
 
         State state = State::Opening;
         std::deque<ReceivedFrame> frames;

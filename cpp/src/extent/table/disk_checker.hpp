@@ -1,6 +1,8 @@
 #ifndef STOWAGE_DISK_CHECKER_HPP
 #define STOWAGE_DISK_CHECKER_HPP
 
+#include <cstdint>
+
 #include "../common.hpp"
 #include "findings_report.hpp"
 #include "table_claim.hpp"
@@ -31,10 +33,10 @@ public:
     [[nodiscard]] FindingsReport findings(bool isSpaceReported) const;
 
 private:
-    enum class Status { Unchecked, Checked, Failed };
+    enum class Status : std::uint8_t { Unchecked, Checked, Failed };
 
     /// A running check is outdated if the daemon has restarted or the epoch has changed since it began.
-    enum class Run { Current, Outdated };
+    enum class Run : std::uint8_t { Current, Outdated };
 
     struct Disk {
         ChunkInfo info;

@@ -1,6 +1,8 @@
 #ifndef STOWAGE_FENCING_HPP
 #define STOWAGE_FENCING_HPP
 
+#include <cstdint>
+
 #include "table_proof.hpp"
 
 namespace stowage {
@@ -47,7 +49,7 @@ public:
     }
 
 private:
-    enum class Confirmation { Needed, Requested, Done };
+    enum class Confirmation : std::uint8_t { Needed, Requested, Done };
 
     Confirmation confirmation_ = Confirmation::Done;
     std::int64_t highestOnDisks_ = 0;

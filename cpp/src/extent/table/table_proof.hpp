@@ -1,6 +1,8 @@
 #ifndef STOWAGE_TABLE_PROOF_HPP
 #define STOWAGE_TABLE_PROOF_HPP
 
+#include <cstdint>
+
 #include "../common.hpp"
 #include "../outbox.hpp"
 #include "../replies.hpp"
@@ -56,7 +58,7 @@ public:
     [[nodiscard]] bool serverChecksTables() const { return serverChecksTables_; }
 
 private:
-    enum class Phase {
+    enum class Phase : std::uint8_t {
         Disabled,
         Loading,     ///< The application may still preload, or the survey is running.
         Presenting,  ///< The server has not accepted the claim yet.
