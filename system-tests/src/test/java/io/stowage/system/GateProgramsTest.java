@@ -47,7 +47,7 @@ class GateProgramsTest {
 
         assertThat(programsThatTestsAskFor())
                 .as("programs that .ci/run must install, or .ci/expected-skips must name")
-                .contains("lsblk", "tcpdump")
+                .contains("lsblk", "chromium")
                 .isSubsetOf(known);
     }
 
