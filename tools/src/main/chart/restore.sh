@@ -53,9 +53,23 @@ prepare() {
     --dir "$work/new" --members "$members" | grep -E '^(state|Revocations|Repeat) '
 }
 
+pod_ids() {
+  kubectl get pod -l "$selector" --no-headers -o custom-columns=:metadata.uid
+}
+
+# kubectl's own wait can miss the end of a pod that is replaced at once by one of the same name.
 restart_pods() {
-  kubectl delete pod -l "$selector" --timeout 3m ||
-    fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes-maintenance.md"
+  local deleted current
+  deleted=$(pod_ids)
+  kubectl delete pod -l "$selector" --wait=false
+  SECONDS=0
+  while [ -n "$deleted" ]; do
+    current=$(pod_ids)
+    grep -qxF "$deleted" <<<"$current" || break
+    [ $SECONDS -lt 180 ] ||
+      fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes-maintenance.md"
+    sleep 1
+  done
 }
 
 stop_members() {

@@ -24,6 +24,9 @@ class ChartRestoreTest {
             case $* in
             'get secret'*) echo 'cluster-id = c'; echo 'members = "0=s-0.s.default:5710"' ;;
             'get configmap'*) key=${!#}; key=${key##*.}; cat "marker/${key%?}" 2>/dev/null || true ;;
+            'get pod'*uid) cat pod 2>/dev/null || echo first ;;
+            # The pod is replaced at once, so kubectl's own wait would time out.
+            'delete pod'*) echo $$ >pod; [[ $* == *--wait=false ]] ;;
             apply*) mkdir -p marker ;;
             'delete configmap'*) rm -r marker ;;
             annotate*)

@@ -4,7 +4,6 @@ import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Packs the Helm chart as the build does, for tests that need no image. */
 final class ChartSources {
@@ -15,9 +14,10 @@ final class ChartSources {
     /** Returns the packed chart, which it creates below an empty directory. */
     static Path pack(final Path directory) throws IOException {
         final Path target = Files.createDirectories(directory.resolve("tools/target"));
-        for (final String source : List.of("LICENSE", "docs", "tools/src")) {
-            Files.createSymbolicLink(directory.resolve(source), PodmanHost.ROOT.resolve(source));
-        }
+        Subprocess.of("cp", "-R", "--parents", "LICENSE", "docs/monitoring")
+                .arguments("tools/src/main/chart", "tools/src/main/conf", "tools/src/main/image", directory.toString())
+                .in(PodmanHost.ROOT)
+                .runChecked();
         Subprocess.of("sh", "../src/main/image/chart.sh", VERSION, "2020-01-01")
                 .in(target)
                 .runChecked();
