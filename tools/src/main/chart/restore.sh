@@ -24,7 +24,7 @@ choose_source() {
     [ -f "$source/backup.conf" ] || fail "$source is not a backup: it has no backup.conf"
     found=$(setting cluster-id <"$source/backup.conf")
     [ "$found" = "$cluster" ] ||
-      fail "$source is a backup of cluster $found, but $release is cluster $cluster; see 'Credentials' in docs/operating/kubernetes.md"
+      fail "$source is a backup of cluster $found, but $release is cluster $cluster; see docs/operating/kubernetes-credentials.md"
     echo "The backup's files are dated $(date -r "$source/backup.conf")."
   fi
 }
@@ -53,9 +53,23 @@ prepare() {
     --dir "$work/new" --members "$members" | grep -E '^(state|Revocations|Repeat) '
 }
 
+pod_ids() {
+  kubectl get pod -l "$selector" --no-headers -o custom-columns=:metadata.uid
+}
+
+# kubectl's own wait can miss the end of a pod that is replaced at once by one of the same name.
 restart_pods() {
-  kubectl delete pod -l "$selector" --timeout 3m ||
-    fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes.md"
+  local deleted current
+  deleted=$(pod_ids)
+  kubectl delete pod -l "$selector" --wait=false
+  SECONDS=0
+  while [ -n "$deleted" ]; do
+    current=$(pod_ids)
+    grep -qxF "$deleted" <<<"$current" || break
+    [ $SECONDS -lt 180 ] ||
+      fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes-maintenance.md"
+    sleep 1
+  done
 }
 
 stop_members() {
@@ -91,7 +105,7 @@ swap() {
 
 [ $# = 2 ] || fail "usage: restore.sh RELEASE BACKUP-DIRECTORY, or restore.sh RELEASE pod/MEMBER[/before-TIME]"
 release=$1 source=$2
-selector=app.kubernetes.io/instance=$release,app.kubernetes.io/component=member
+selector=app.kubernetes.io/name=stowage,app.kubernetes.io/instance=$release,app.kubernetes.io/component=member
 marker=$release-restoring
 volume=/var/lib/stowage
 work=$volume/restoring
