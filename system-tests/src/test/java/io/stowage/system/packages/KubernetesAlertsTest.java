@@ -180,8 +180,9 @@ class KubernetesAlertsTest {
     private void expect(final String time, final String label, final String selector, final Stream<String> values) {
         final String samples = values.map(value -> "{labels: \"{%s='%s'}\", value: 1}".formatted(label, value))
                 .collect(Collectors.joining(", "));
-        expectations.append("  - {expr: \"group by (%s) (ALERTS{alertstate='firing',%s})\", eval_time: %s, exp_samples: [%s]}\n"
-                .formatted(label, selector, time, samples));
+        expectations.append(
+                "  - {expr: \"group by (%s) (ALERTS{alertstate='firing',%s})\", eval_time: %s, exp_samples: [%s]}\n"
+                        .formatted(label, selector, time, samples));
     }
 
     private void evaluate(final String interval) throws IOException {

@@ -134,8 +134,8 @@ class KubernetesChartTest {
                 west: {<<: *east, fullnameOverride: west}
                 """);
 
-        final String manifests =
-                Subprocess.of("helm", "template", "the-parent", parent.toString()).runChecked();
+        final String manifests = Subprocess.of("helm", "template", "the-parent", parent.toString())
+                .runChecked();
 
         assertThat(values(manifests, "serviceName"))
                 .containsExactlyInAnyOrder("east", "east-backup-files", "west", "west-backup-files");

@@ -43,7 +43,8 @@ class KubernetesIT {
     private static void install(final KubernetesNode node) throws IOException {
         node.run("kubectl label namespace storage pod-security.kubernetes.io/enforce=restricted");
         assertThat(node.run("ip route show default")).isEmpty();
-        assertThat(node.run(INSTALLATION.commands("Install the chart").replace(" --wait", " --set " + SMALL + " --wait")))
+        assertThat(node.run(
+                        INSTALLATION.commands("Install the chart").replace(" --wait", " --set " + SMALL + " --wait")))
                 .contains("encryption between them is on");
         assertThat(node.run("kubectl exec stowage-0 -- sh -c 'read mtu </sys/class/net/eth0/mtu; echo $mtu'"))
                 .isEqualTo("1450");
@@ -124,7 +125,8 @@ class KubernetesIT {
         /** A second release of the same name has no leader, and the first has a member that cannot be scheduled. */
         private void raiseAlerts() throws IOException {
             Subprocess.assumeInstalled("prometheus");
-            node.run("kubectl create -f $RESOURCES/operator-types.yaml; kubectl wait --for condition=Established crd --all");
+            node.run(
+                    "kubectl create -f $RESOURCES/operator-types.yaml; kubectl wait --for condition=Established crd --all");
             node.run(INSTALLATION.commands("Monitor the cluster"));
             // With the default values, members do not share a node, and so two of these stay pending.
             node.run("helm install stowage $CHART -n other --create-namespace --set monitoring.enabled=true");
@@ -186,7 +188,9 @@ class KubernetesIT {
 
         private void upgrade() throws IOException {
             node.run("ctr -n k8s.io images tag $IMAGE localhost/stowage:next");
-            node.run(MAINTENANCE.commands("Upgrade").replace("--wait", "--set image.tag=next,settings.limits.pools=99 --wait"));
+            node.run(MAINTENANCE
+                    .commands("Upgrade")
+                    .replace("--wait", "--set image.tag=next,settings.limits.pools=99 --wait"));
             assertThat(node.run("kubectl get" + MEMBERS + " -o jsonpath={..spec.containers[0].image}")
                             .split(" ", -1))
                     .containsOnly("localhost/stowage:next");
@@ -232,7 +236,8 @@ class KubernetesIT {
             final String survivor = node.leader();
             node.run("kubectl delete $(printf '%s\\n' {pvc/data-,pod/}stowage-{0,1,2} | grep -v " + survivor + ')');
             node.await("kubectl logs -l app.kubernetes.io/component=member", "run 'stowage cluster restore'");
-            final String restore = "exec <<<stowage\n" + BACKUP.commands("Restore").replace(" backup", " pod/" + survivor);
+            final String restore =
+                    "exec <<<stowage\n" + BACKUP.commands("Restore").replace(" backup", " pod/" + survivor);
             // The connection is lost when two members have their new state.
             assertThat(node.refusal("""
                     kubectl() { [[ $* != 'exec stowage-2 '*'mv -T'* ]] && command kubectl "$@"; }
@@ -248,7 +253,8 @@ class KubernetesIT {
                     for disk in a 'b c'; do mount --mkdir -t tmpfs -o size=4g,uid=5707 none "/var/lib/disks/$disk"; done
                     install -d -o 5707 /var/lib/disks/failed
                     """);
-            node.run(INSTALLATION.commands("Start the agents")
+            node.run(INSTALLATION
+                    .commands("Start the agents")
                     .replace(" topology.stowage.io/rack=rack-7", "")
                     .replace("--wait", "--set agents.disks=/var/lib/disks"));
             node.await("kubectl logs daemonset/stowage-agent -c location", "kubectl label node node topology.stowage");
@@ -274,7 +280,10 @@ class KubernetesIT {
             assertThat(node.refusal(INSTALL)).contains("the volume data-stowage-0 belongs to a cluster");
 
             final String cluster = node.run("sed -n 's/^ *cluster-id = //p' backup/backup.conf");
-            node.run(CREDENTIALS.commands("Supply your own").replace("0 1 2", "0 1 2 3 4").replace("init", "init --cluster " + cluster));
+            node.run(CREDENTIALS
+                    .commands("Supply your own")
+                    .replace("0 1 2", "0 1 2 3 4")
+                    .replace("init", "init --cluster " + cluster));
             node.run("kubectl create configmap stowage-restoring --from-literal restoring=true");
             node.run(INSTALL + " -f values.yaml --set members=5,existingSecrets=true");
             node.run(BACKUP.commands("Restore"));

@@ -41,15 +41,18 @@ class KubernetesPlatformsIT {
                     """);
             final String digest = node.run("ctr -n k8s.io images list name==$IMAGE | grep -o 'sha256:[0-9a-f]*'");
             node.run("ctr -n k8s.io images tag $IMAGE localhost/pinned@" + digest);
-            node.run("cp $CHART store/charts; helm install store ./store --set chunks.enabled=false,global.region=north");
+            node.run(
+                    "cp $CHART store/charts; helm install store ./store --set chunks.enabled=false,global.region=north");
 
-            node.run(upgradeParent(SMALL + ",enabled=true,fullnameOverride=stowage,backup.claim=backups,backup.schedule=@yearly"
-                    + ",image.repository=localhost/pinned,image.pullPolicy=Never,image.digest=" + digest));
+            node.run(upgradeParent(
+                    SMALL + ",enabled=true,fullnameOverride=stowage,backup.claim=backups,backup.schedule=@yearly"
+                            + ",image.repository=localhost/pinned,image.pullPolicy=Never,image.digest=" + digest));
 
             node.awaitMembers(3);
             assertThat(node.run(FAMILIES)).isEqualTo("IPv6 IPv4");
             assertThat(node.run(USER)).startsWith("1000680000 ");
-            assertThat(node.refusal(upgradeParent("fullnameOverride=renamed"))).contains("Set fullnameOverride=stowage");
+            assertThat(node.refusal(upgradeParent("fullnameOverride=renamed")))
+                    .contains("Set fullnameOverride=stowage");
             replaceLeaderPod(node);
             node.run("kubectl create job first --from cronjob/stowage-backup;"
                     + " kubectl wait --for condition=Complete --timeout 5m job/first");
@@ -94,7 +97,8 @@ class KubernetesPlatformsIT {
             assertThat(node.refusal("helm upgrade stowage $CHART --set " + SMALL))
                     .contains("Correct the cluster domain");
 
-            node.run(REFERENCE.commands("Correct the cluster domain")
+            node.run(REFERENCE
+                    .commands("Correct the cluster domain")
                     .replace("=DOMAIN", "=cluster.local," + AGENTS + ",agents.requireMountPoints=false"));
 
             node.awaitMembers(3);
