@@ -93,7 +93,9 @@ spec:
             - {name: STOWAGE_AGENT_HOST_ROOT, value: /host}
             {{- end }}
             {{- end }}
-            {{- include "stowage.settings" (list . "agents.settings" .Values.agents.settings $fixed) | indent 12 }}
+            {{- with include "stowage.settings" (list . "agents.settings" .Values.agents.settings $fixed) }}
+            {{- trim . | nindent 12 }}
+            {{- end }}
           resources: *resources
           volumeMounts:
             - {name: state, mountPath: /var/lib/stowage}

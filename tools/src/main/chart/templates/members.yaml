@@ -97,7 +97,9 @@ spec:
             {{- with .Values.javaOptions }}
             - {name: STOWAGE_OPTS, value: {{ quote . }}}
             {{- end }}
-            {{- include "stowage.settings" (list . "settings" .Values.settings $fixed) | indent 12 }}
+            {{- with include "stowage.settings" (list . "settings" .Values.settings $fixed) }}
+            {{- trim . | nindent 12 }}
+            {{- end }}
           ports:
             - {name: tls, containerPort: 5709}
             - {name: probes, containerPort: 5708}
