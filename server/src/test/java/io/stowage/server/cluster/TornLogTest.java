@@ -3,6 +3,7 @@ package io.stowage.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.RegisterNodeReplyDecoder;
+import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -91,6 +92,9 @@ class TornLogTest {
                 client.await(RegisterNodeReplyDecoder.TEMPLATE_ID);
                 if (isWanted.test(Entry.lastOf(Files.readAllBytes(log)))) {
                     MemberDirectories.copy(cluster.directoryOf(0), directory.resolve("died"));
+                    // The count rises just after the reply is sent, but before the next request is answered.
+                    client.send(client.frames.statusQuery());
+                    client.await(StatusReplyDecoder.TEMPLATE_ID);
                     return cluster.member(0).commands();
                 }
             }
