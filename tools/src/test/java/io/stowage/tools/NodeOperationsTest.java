@@ -94,6 +94,25 @@ class NodeOperationsTest {
     }
 
     @Test
+    void shouldNotFillTheAuditTrailWithRefusalsWhileADrainWaits() {
+        addChunk(4, 3, 1024);
+        assertThat(server.run("chunk", "replace", "3", "--yes", "--no-wait").out())
+                .contains("is not empty yet");
+        reportSegments(600, 1, 2, 4);
+        runScenario("""
+                {"command":"reportFindings","em":21,"incarnation":1,"listingDisks":true}
+                """);
+        assertThat(server.run("chunk", "replace", "3", "--yes", "--no-wait").out())
+                .contains("is not empty yet");
+        runScenario("""
+                {"command":"reportFindings","em":21,"incarnation":1}
+                """);
+        assertThat(server.run("chunk", "replace", "3", "--yes").out()).contains("its disk may be pulled now");
+
+        assertThat(server.run("audit").text()).containsOnlyOnce("CompleteRemoval");
+    }
+
+    @Test
     void shouldDeclareADeadNodeLostAndKeepItsReplacement() {
         runScenario("""
                 {"command":"maintenance","node":3,"on":true}

@@ -21,6 +21,7 @@ import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Progress;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.connect.ActionCommand;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -289,16 +290,16 @@ public final class Drain {
      * waiting will not resolve.
      */
     private List<String> poll() {
-        final List<Integer> owing = operator.emsThatOweReports();
         // A chunk that seems empty may hold segments that these extent managers have not reported yet.
-        final String refusal = owing.isEmpty()
-                ? unregisters ? unregisterEmpty() : whyNotKnownEmpty()
+        final List<Integer> owing = operator.emsThatOweReports();
+        String refusal = owing.isEmpty()
+                ? unregisters ? "" : whyNotKnownEmpty()
                 : "waiting for a full report of extent manager " + owing.getFirst();
-        if (!unregisters) {
-            requireStillRemoving();
-        }
+        requireStillRemoving();
         final DrainBlockers drainBlockers = new DrainBlockers(operator, remaining);
-        if (!unregisters && refusal.isEmpty() && drainBlockers.nonEmptyChunks().isEmpty()) {
+        if (refusal.isEmpty() && unregisters) {
+            refusal = unregisterAllBut(drainBlockers.nonEmptyChunks());
+        } else if (refusal.isEmpty() && drainBlockers.nonEmptyChunks().isEmpty()) {
             remaining.clear();
         }
         contract = DrainAssessment.of(operator, fleet, remaining);
@@ -319,11 +320,14 @@ public final class Drain {
                 .filter(fault -> fault.kind() == TroubleKind.REPORT_REFUSED)
                 .findFirst()
                 .map(fault -> "waiting for an accepted report from extent manager " + fault.subject())
-                .or(() -> ignoresUnexplained
-                        ? Optional.empty()
-                        : UnexplainedOption.obstacles(operator, remaining).stream()
-                                .findFirst())
+                .or(() -> unexplainedOn(remaining))
                 .orElse("");
+    }
+
+    private Optional<String> unexplainedOn(final Collection<Integer> set) {
+        return ignoresUnexplained
+                ? Optional.empty()
+                : UnexplainedOption.obstacles(operator, set).stream().findFirst();
     }
 
     /** Stops tracking chunks that another operator has unregistered, and throws if a removal was cancelled. */
@@ -345,34 +349,44 @@ public final class Drain {
     }
 
     /**
-     * Tries to unregister each remaining chunk. Returns the server's last refusal for a chunk that is not empty yet, or
-     * an empty string if all are gone. Throws on any other refusal.
+     * Unregisters the remaining chunks that seem empty. Returns what the last of the others waits for, or an empty
+     * string if all are gone. The server is not asked for what it is known to refuse, because the refusals of a long
+     * drain would displace all others from the audit trail.
      */
-    private String unregisterEmpty() {
+    private String unregisterAllBut(final List<Integer> nonEmpty) {
         String refusal = "";
         for (final int chunk : List.copyOf(remaining)) {
-            final Outcome outcome =
-                    operator.command(() -> operator.client().completeRemoval(chunk, false, ignoresUnexplained));
-            position = outcome.position();
-            if (outcome.isOk() || outcome.result() == ResultCode.UNKNOWN_CHUNK) {
-                remaining.remove(chunk);
-            } else {
-                refusal = switch (outcome.reason()) {
-                    case SEGMENTS_LEFT,
-                            RESERVATIONS_LEFT,
-                            REPOSITIONS_LEFT,
-                            UNEXPLAINED_SEGMENTS,
-                            LISTING_DISKS,
-                            REPORTS_MISSING -> outcome.text();
-                    case NOT_REMOVING -> throw cancelled(chunk);
-                    default -> throw new ToolException(outcome.text());
-                };
-            }
+            final Optional<String> obstacle = nonEmpty.contains(chunk)
+                    ? Optional.of("waiting for chunk " + chunk + " to become empty")
+                    : unexplainedOn(List.of(chunk)).or(() -> unregister(chunk));
+            refusal = obstacle.orElse(refusal);
         }
         return refusal;
     }
 
-    private static void require(final Outcome outcome, final Reason harmless) {
+    /** Returns the server's refusal if the chunk is not empty after all. Throws on any other refusal. */
+    private Optional<String> unregister(final int chunk) {
+        final Outcome outcome =
+                operator.command(() -> operator.client().completeRemoval(chunk, false, ignoresUnexplained));
+        position = outcome.position();
+        if (outcome.isOk() || outcome.result() == ResultCode.UNKNOWN_CHUNK) {
+            remaining.remove(chunk);
+            return Optional.empty();
+        }
+        return switch (outcome.reason()) {
+            case SEGMENTS_LEFT,
+                    RESERVATIONS_LEFT,
+                    REPOSITIONS_LEFT,
+                    UNEXPLAINED_SEGMENTS,
+                    LISTING_DISKS,
+                    REPORTS_MISSING -> Optional.of(outcome.text());
+            case NOT_REMOVING -> throw cancelled(chunk);
+            default -> throw new ToolException(outcome.text());
+        };
+    }
+
+    private void require(final Outcome outcome, final Reason harmless) {
+        position = outcome.position();
         if (!outcome.isOk() && outcome.reason() != harmless) {
             throw new ToolException(outcome.text());
         }
