@@ -1,6 +1,7 @@
 package io.stowage.tools.certificates;
 
 import io.stowage.codecs.wire.FileErrors;
+import io.stowage.common.text.MissingFile;
 import io.stowage.common.text.ToolException;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -122,8 +123,10 @@ public final class CertificateAuthority {
     static CertificateAuthority givenOrIn(final @Nullable CertificateAuthority given, final Path root) {
         final CertificateAuthority authority = given == null ? in(root) : given;
         if (authority == null) {
-            throw new ToolException("there is no file " + keyIn(root)
-                    + "; use the --dir that 'stowage init --tls' wrote, or name the CA with --ca-cert and --ca-key");
+            throw MissingFile.of(
+                    keyIn(root),
+                    "there is no file " + keyIn(root)
+                            + "; use the --dir that 'stowage init --tls' wrote, or name the CA with --ca-cert and --ca-key");
         }
         return authority;
     }

@@ -1,9 +1,9 @@
 package io.stowage.tools.errors;
 
 import io.stowage.common.text.Json;
+import io.stowage.common.text.MissingFile;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
-import io.stowage.common.text.ToolException;
 import io.stowage.server.lifecycle.ServerErrorLog;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Invocation;
@@ -61,7 +61,8 @@ public final class ErrorsCommand implements Runnable {
         final Path server = directory.ofServerOrMember();
         final String file = previous ? ServerErrorLog.PREVIOUS_FILE : ServerErrorLog.FILE;
         if (!previous && !Files.exists(server.resolve(file))) {
-            throw new ToolException("no server has run in " + server + "; name its data directory with --dir");
+            throw MissingFile.of(
+                    server.resolve(file), "no server has run in " + server + "; name its data directory with --dir");
         }
         final boolean isVerbose = Invocation.of(spec).verbose();
         output.show(() -> page(read(server, file), isVerbose), () -> {});

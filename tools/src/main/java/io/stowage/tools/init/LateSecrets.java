@@ -2,6 +2,7 @@ package io.stowage.tools.init;
 
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
+import io.stowage.common.text.MissingFile;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
@@ -54,7 +55,9 @@ final class LateSecrets {
         }
         if (!Files.exists(servers.getFirst().resolve("journal"))
                 && !Files.exists(servers.getFirst().resolve("cluster"))) {
-            throw new ToolException("no server has run on " + path + "; name its data directory with --dir");
+            throw MissingFile.of(
+                    servers.getFirst().resolve("journal"),
+                    "no server has run on " + path + "; name its data directory with --dir");
         }
         if (!configured.isEmpty()) {
             throw settings.invalidValue(Key.SERVER_SECRETS_FILE, "the server has its secrets from there already");

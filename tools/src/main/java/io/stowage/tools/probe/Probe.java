@@ -2,9 +2,9 @@ package io.stowage.tools.probe;
 
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
+import io.stowage.common.text.MissingFile;
 import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
-import io.stowage.common.text.ToolException;
 import io.stowage.probe.DirectReadLatency;
 import io.stowage.probe.DiskSpeedProbe;
 import io.stowage.probe.DiskSpeedReport;
@@ -123,7 +123,8 @@ public final class Probe implements Runnable {
 
     private Advisor advisor() {
         if (directory.isSpecified() && !Files.isDirectory(directory.path())) {
-            throw new ToolException(
+            throw MissingFile.of(
+                    directory.path(),
                     "there is no data directory " + directory.path() + "; specify the server's with --dir");
         }
         final Settings settings =

@@ -2,6 +2,7 @@ package io.stowage.tools.settings;
 
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
+import io.stowage.common.text.MissingFile;
 import io.stowage.common.text.ToolException;
 import io.stowage.common.text.UserInput;
 import io.stowage.server.files.OwnerOnly;
@@ -88,8 +89,10 @@ public final class DataDirectory {
      */
     public void requireExists() {
         if (isSpecified() && !Files.isDirectory(path())) {
-            throw new ToolException("there is no data directory " + path() + "; name one with --dir or $"
-                    + Settings.DIRECTORY_VARIABLE + ", or a server with --connect");
+            throw MissingFile.of(
+                    path(),
+                    "there is no data directory " + path() + "; name one with --dir or $" + Settings.DIRECTORY_VARIABLE
+                            + ", or a server with --connect");
         }
     }
 

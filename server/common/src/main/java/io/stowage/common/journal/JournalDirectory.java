@@ -1,6 +1,7 @@
 package io.stowage.common.journal;
 
 import io.stowage.common.config.Settings;
+import io.stowage.common.text.MissingFile;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.journal.JournalStat;
@@ -18,8 +19,10 @@ public final class JournalDirectory {
 
     /** Returns the directory if it has a journal, and throws {@link ToolException} otherwise. */
     public static Path require(final Path directory) {
-        if (!Files.isDirectory(directory.resolve("journal"))) {
-            throw new ToolException("there is no journal in " + directory + "; name the data directory of a server");
+        final Path journal = directory.resolve("journal");
+        if (!Files.isDirectory(journal)) {
+            throw MissingFile.of(
+                    journal, "there is no journal in " + directory + "; name the data directory of a server");
         }
         return directory;
     }
