@@ -39,6 +39,21 @@ record AdoptedConfiguration(
             Key.CLUSTER_NODE);
 
     /**
+     * The agent's settings that describe one machine. They are copied, because machines are often alike, and an agent
+     * without them would choose directories by itself.
+     */
+    private static final Set<Key> LOCATION_AND_DISKS = EnumSet.of(
+            Key.AGENT_ZONE,
+            Key.AGENT_RACK,
+            Key.AGENT_BRICK,
+            Key.AGENT_POOL,
+            Key.AGENT_CHUNKS,
+            Key.AGENT_CHUNK_DIRECTORIES,
+            Key.AGENT_PERFORMANCE_DIRECTORIES,
+            Key.AGENT_SHARED_SPACE,
+            Key.AGENT_SEPARATE_SPACE);
+
+    /**
      * Returns the settings of a new standalone server. If it replaces a member, its TLS listener stays on that member's
      * host, because it inherits the member's certificate and clients.
      */
@@ -97,6 +112,15 @@ record AdoptedConfiguration(
                 .filter(key -> written.stream().anyMatch(each -> !each.isSet(key)))
                 .map(Key::path)
                 .toList();
+    }
+
+    /** Returns the names of the settings that describe the old machine, and that other machines get too. */
+    List<String> toCheck() {
+        final boolean hasOtherMachines =
+                members != null && members.members().stream().anyMatch(member -> !member.equals(oldMember()));
+        return hasOtherMachines
+                ? LOCATION_AND_DISKS.stream().filter(old::isSet).map(Key::path).toList()
+                : List.of();
     }
 
     private Map<Key, String> unmoved() {

@@ -5,6 +5,7 @@ import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
+import io.stowage.common.text.MissingFile;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
@@ -104,6 +105,7 @@ final class Adoption {
      * @param raisedFromLevel the feature level of the source if it was raised, otherwise null.
      * @param directories the data directories of the new servers.
      * @param notCopied settings of the old machine that a new directory lacks.
+     * @param toCheck settings of the old machine's agent that all members have got.
      * @param missingFiles TLS files that must be added before a server can start.
      */
     record Adopted(
@@ -113,6 +115,7 @@ final class Adoption {
             @Nullable Integer raisedFromLevel,
             List<Path> directories,
             List<String> notCopied,
+            List<String> toCheck,
             List<Path> missingFiles) {
         Map<String, @Nullable Object> json() {
             return Json.with("cluster", clusterId)
@@ -123,6 +126,7 @@ final class Adoption {
                             "directories",
                             directories.stream().map(Path::toString).toList())
                     .with("notCopied", notCopied)
+                    .with("toCheck", toCheck)
                     .with(
                             "missingFiles",
                             missingFiles.stream().map(Path::toString).toList());
@@ -142,6 +146,10 @@ final class Adoption {
             directories.forEach(directory -> lines.add("directory      " + directory));
             if (!notCopied.isEmpty()) {
                 lines.add("not copied     " + String.join(", ", notCopied) + " (specific to the old machine)");
+            }
+            if (!toCheck.isEmpty()) {
+                lines.add("check          " + String.join(", ", toCheck)
+                        + " (copied from one machine to all members; correct them before you start an agent)");
             }
             missingFiles.forEach(file -> lines.add("still needed   " + file));
             if (!missingFiles.isEmpty()) {
@@ -197,7 +205,8 @@ final class Adoption {
                         || !settings.string(Key.CLUSTER_MEMBERS).isEmpty(),
                 members);
         if (certificatesDirectory != null && !Files.isDirectory(certificatesDirectory)) {
-            throw new ToolException("--certificates: there is no directory " + certificatesDirectory);
+            throw MissingFile.of(
+                    certificatesDirectory, "--certificates: there is no directory " + certificatesDirectory);
         }
         this.certificates = new OldCertificates(
                 settings,
@@ -487,6 +496,7 @@ final class Adoption {
                 result.size() > 3 ? Integer.valueOf(result.get(3)) : null,
                 directories,
                 configuration.notCopiedTo(directories),
+                configuration.toCheck(),
                 directories.stream()
                         .flatMap(each -> OldCertificates.missingIn(each).stream())
                         .toList());

@@ -92,6 +92,29 @@ class ServerBackupTest {
                 .contains("cannot check --cluster");
     }
 
+    @Test
+    @Tag("slow")
+    void shouldNameTheAgentSettingsThatAllMembersGetFromOneMachine() throws IOException {
+        final Path data = scratch.resolve("data");
+        Cli.run("init", "--tls", "--tls-name", "localhost", "--dir", data.toString())
+                .text();
+        launch(data).close();
+        Files.writeString(
+                data.resolve(Settings.FILE),
+                "agent { rack = r7, chunk-directories = [/data/a], write-probe = false }\n",
+                StandardOpenOption.APPEND);
+
+        assertThat(Cli.run(
+                                "cluster",
+                                "restore",
+                                "--from=" + data,
+                                "--dir=" + scratch.resolve("members"),
+                                "--members=0=alpha:5710,1=beta:5710,2=gamma:5710")
+                        .text())
+                .contains("check          agent.rack, agent.chunk-directories (");
+        assertThat(restore(data, scratch.resolve("server")).text()).doesNotContain("agent.rack");
+    }
+
     private Cli.Result restore(final Path backup, final Path to) {
         return Cli.run(
                 "cluster",
