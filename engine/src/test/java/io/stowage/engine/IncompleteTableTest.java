@@ -276,6 +276,18 @@ class IncompleteTableTest {
         assertThat(held()).isEmpty();
     }
 
+    /** A false alarm: the wrong process may have stored its grants, so totals do not prove that the old segments are back. */
+    @Test
+    void shouldStillHoldIfUnreportedGrantsExplainTheReturnedSegments() {
+        restartWith();
+        allocateOnEachChunk(10);
+        restartWith(10, 10, 10, 10, 10, 10);
+
+        assertThat(fixture.faults()).containsExactly("TABLE_INCOMPLETE 1 6 60");
+        assertThat(acceptLoss(EM, 60)).isEqualTo(ResultCode.OK);
+        assertThat(held()).isEmpty();
+    }
+
     private Sender sender() {
         return fixture.em(EM, incarnation);
     }
