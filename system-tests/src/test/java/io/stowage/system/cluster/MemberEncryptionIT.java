@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class MemberEncryptionIT {
                 PacketCapture capture = new PacketCapture(net, scratch.resolve("capture"));
                 MemberFleet fleet = start(net, "cluster.encryption=off")) {
             exercise(fleet);
-            assertThat(NAMES).allMatch(capture.text()::contains);
+            assertThat(namesIn(capture)).isEqualTo(NAMES);
             assertThat(operator(fleet, "status")).contains("encryption between them is off");
         }
     }
@@ -52,7 +53,7 @@ class MemberEncryptionIT {
                 PacketCapture capture = new PacketCapture(net, scratch.resolve("capture"));
                 MemberFleet fleet = start(net)) {
             final int follower = exercise(fleet);
-            assertThat(NAMES).noneMatch(capture.text()::contains);
+            assertThat(namesIn(capture)).isEmpty();
             assertThat(operator(fleet, "status")).contains("encryption between them is on");
             assertThat(operator(fleet, "status", "--json")).containsPattern("memberEncryption.: ?true");
             final String pools = operator(fleet, "pool", "list");
@@ -82,6 +83,16 @@ class MemberEncryptionIT {
             fleet.stop();
             fleet.compareHistories();
         }
+    }
+
+    /** Also finds the names in the log's batches, which store an offset before each byte of a short request. */
+    private static List<String> namesIn(final PacketCapture capture) throws IOException {
+        final String text = capture.text();
+        return NAMES.stream()
+                .filter(name -> Pattern.compile(String.join(".?", name.split("")), Pattern.DOTALL)
+                        .matcher(text)
+                        .find())
+                .toList();
     }
 
     /** Runs a snapshot, an election, a member's replacement and a backup, and returns the replaced member. */
