@@ -228,6 +228,7 @@ public final class TableRebuild {
                 kinds,
                 chunks.stream().filter(each -> !unlisted.contains(each.chunk())).toList(),
                 doubtful,
+                recorded.drainedAmong(chunks),
                 hasUniqueGenerations,
                 writeQuorum);
         unlisted.addAll(doubtful);

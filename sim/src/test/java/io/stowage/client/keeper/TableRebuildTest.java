@@ -121,6 +121,25 @@ class TableRebuildTest extends StoreFixture {
     }
 
     @Test
+    void shouldNotChooseALeftoverOnAChunkThatMayBeRemovedAtAnyMoment() throws IOException {
+        store.fill(1, THREE);
+        final MemoryTable backup = store.table.asOnDisk();
+        final Map<Name, Long> leftovers = Map.copyOf(disks.of(1).files);
+        addDisks(1);
+        drain(1);
+        store.awaitConsistent();
+        disks.of(1).files.putAll(leftovers);
+
+        final RebuildPlan plan = plan(rebuild(backup, THREE));
+        store.server.require(store.server.completeRemoval(store.operator, 1, false));
+        plan.apply();
+
+        assertThat(backup.extents())
+                .singleElement()
+                .satisfies(extent -> assertThat(extent.currentChunks()).containsOnly(2, 3, 4));
+    }
+
+    @Test
     void shouldRefreshAnOutdatedReplicaAndFinishARecordedDeletion() throws IOException {
         store.fill(3, THREE);
         store.delete(3);

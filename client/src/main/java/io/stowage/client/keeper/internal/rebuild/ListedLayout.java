@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Arranges an extent's listed segments in one tier by index, for {@link RebuildRules}. */
@@ -17,14 +18,26 @@ final class ListedLayout {
     private final ExtentKind kind;
     private final @Nullable Extent known;
     private final List<DiskSegment> listed;
+    private final Set<Integer> drained;
     private final long generation;
 
-    /** Creates the layout. {@code known} is the table's entry, if that is in this tier. */
-    ListedLayout(final long id, final ExtentKind kind, final @Nullable Extent known, final List<DiskSegment> listed) {
+    /**
+     * Creates the layout.
+     *
+     * @param known the table's entry, if that is in this tier.
+     * @param drained the chunks whose segments are the last choice, because their removal can complete at any moment.
+     */
+    ListedLayout(
+            final long id,
+            final ExtentKind kind,
+            final @Nullable Extent known,
+            final List<DiskSegment> listed,
+            final Set<Integer> drained) {
         this.id = id;
         this.kind = kind;
         this.known = known;
         this.listed = listed;
+        this.drained = drained;
         long readable = 0;
         for (final DiskSegment segment : listed) {
             if (segment.generation() > readable && count(segment.generation(), segment.generation()) >= kind.needed()) {
@@ -97,6 +110,7 @@ final class ListedLayout {
         final List<DiskSegment> ranked = new ArrayList<>(listed);
         ranked.sort(Comparator.comparingLong(
                         (DiskSegment each) -> each.generation() == generation ? Long.MIN_VALUE : -each.generation())
+                .thenComparing(each -> drained.contains(each.chunk()))
                 .thenComparing(each -> !each.isCurrentIn(known))
                 .thenComparing(each -> !each.belongsTo(known))
                 .thenComparingInt(DiskSegment::chunk));

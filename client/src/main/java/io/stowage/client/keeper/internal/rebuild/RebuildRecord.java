@@ -5,10 +5,13 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.HolderRow;
 import io.stowage.client.keeper.TableRebuild;
+import io.stowage.codecs.AdminState;
 import io.stowage.codecs.TroubleKind;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,14 @@ public record RebuildRecord(boolean hasReport, boolean isFromBackup, long bytes,
     public long segmentsOn(final int chunk) {
         final HolderRow holding = holdings.get(chunk);
         return holding == null ? 0 : holding.segments();
+    }
+
+    /** Returns the chunks that are being removed, and on which the server counts nothing of this table. */
+    public Set<Integer> drainedAmong(final List<ChunkRow> chunks) {
+        return chunks.stream()
+                .filter(chunk -> chunk.adminState() == AdminState.REMOVING && !holdings.containsKey(chunk.chunk()))
+                .map(ChunkRow::chunk)
+                .collect(Collectors.toSet());
     }
 
     /** Returns a number of segments that no recorded extent falls below; 0 if it is unknown. */

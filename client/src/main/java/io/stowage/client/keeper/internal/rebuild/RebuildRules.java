@@ -50,6 +50,7 @@ public final class RebuildRules {
     private final List<ChunkRow> chunks;
     private final Set<Integer> existing;
     private final Set<Integer> unlisted;
+    private final Set<Integer> drained;
     private final boolean hasUniqueGenerations;
     private final int writeQuorum;
     private int nextChunk;
@@ -59,12 +60,14 @@ public final class RebuildRules {
             final TableRebuild.Kinds kinds,
             final List<ChunkRow> chunks,
             final Set<Integer> unlisted,
+            final Set<Integer> drained,
             final boolean hasUniqueGenerations,
             final int writeQuorum) {
         this.kinds = kinds;
         this.chunks = chunks;
         existing = chunks.stream().map(ChunkRow::chunk).collect(Collectors.toSet());
         this.unlisted = unlisted;
+        this.drained = drained;
         this.hasUniqueGenerations = hasUniqueGenerations;
         this.writeQuorum = writeQuorum;
     }
@@ -102,7 +105,8 @@ public final class RebuildRules {
                         inTier.stream()
                                 .filter(Listed::hasOwnId)
                                 .map(Listed::segment)
-                                .toList()));
+                                .toList(),
+                        drained));
             }
         }
         if (layouts.isEmpty()) {
