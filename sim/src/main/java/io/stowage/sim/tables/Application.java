@@ -176,6 +176,7 @@ final class Application {
                                 .max()
                                 .orElseThrow();
         lastWrite++;
+        oracle.onWrite(extent, generation);
         final Map<Disk, Content> overwritten = new LinkedHashMap<>();
         for (final Disk disk : reached) {
             overwritten.put(disk, disk.read(name));

@@ -56,11 +56,17 @@ final class DataOracle {
     /** The extents whose last acknowledged write was dropped by some daemon. */
     private final Set<Long> withDroppedWrite = new HashSet<>();
 
+    /** The extents in which a write that was not acknowledged has the generation of another write. */
+    private final Set<Long> withSharedGeneration = new HashSet<>();
+
     /** The table of the keeper that last changed each segment. */
     private final Map<Map.Entry<Integer, Name>, MemoryTable> changedBy = new HashMap<>();
 
     /** By when the keeper has learnt that each copy was sealed. */
     private final Map<Map.Entry<Integer, Name>, Long> savedByMs = new HashMap<>();
+
+    /** By when the keeper has acted on the last listing of each chunk. */
+    private final Map<Integer, Long> listedByMs = new HashMap<>();
 
     DataOracle(final History history, final Cluster cluster, final String invariant) {
         this.history = history;
@@ -116,6 +122,14 @@ final class DataOracle {
         misleading.remove(id);
         risks.remove(id);
         withDroppedWrite.remove(id);
+        withSharedGeneration.remove(id);
+    }
+
+    /** Notes that a write begins. If it reuses a generation and fails, no listing can tell its segments from the others. */
+    void onWrite(final Extent extent, final long generation) {
+        if (served(extent).values().stream().anyMatch(each -> each.generation() == generation)) {
+            withSharedGeneration.add(extent.id());
+        }
     }
 
     void onWriteDropped(final long id) {
@@ -143,6 +157,10 @@ final class DataOracle {
         if (believed > extent.kind().needed() && real < extent.kind().needed()) {
             misleading.put(id, "a copy and too many writes were dropped");
         }
+    }
+
+    void onListed(final Disk disk) {
+        listedByMs.put(disk.chunk, history.nowMs + 5 * History.TICK_MS);
     }
 
     boolean isTracked(final long id) {
@@ -214,6 +232,12 @@ final class DataOracle {
                             >= Objects.requireNonNull(saved.extent(name.extent()))
                                     .generation()) {
                 misleading.put(name.extent(), "rollback hidden by unsaved generations");
+            } else if (!content.equals(disk.read(name))
+                    && content.generation() > 0
+                    && !isCurrent(saved, disk, name)
+                    && right.equals(changedBy.get(Map.entry(disk.chunk, name)))
+                    && history.nowMs <= listedByMs.getOrDefault(disk.chunk, 0L)) {
+                misleading.put(name.extent(), "a disk lost a finished copy just after it had listed it");
             }
         });
     }
@@ -350,7 +374,13 @@ final class DataOracle {
 
     private boolean isReadable(final long id) {
         final Extent extent = Objects.requireNonNull(right.extent(id));
-        return isReferenced(id) && decode(extent, served(extent)) != Disk.GARBAGE;
+        return isReferenced(id) && (decode(extent, served(extent)) != Disk.GARBAGE || differsHarmlessly(extent));
+    }
+
+    /** Returns whether replicas of one generation differ, but each has the acknowledged write or a later one. */
+    private boolean differsHarmlessly(final Extent extent) {
+        return withSharedGeneration.contains(extent.id())
+                && served(extent).values().stream().allMatch(each -> hasWrite(extent.id(), List.of(each)));
     }
 
     /** Returns the segments that a reader would accept. */

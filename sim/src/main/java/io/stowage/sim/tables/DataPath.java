@@ -102,14 +102,13 @@ final class DataPath implements TieredDisks {
 
     @Override
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
-        return call(
-                chunk,
-                disk -> files(disk, tier)
-                        .map(file -> new StoredSegment(
-                                file.getKey().extent(),
-                                disk.chunk,
-                                file.getValue().generation()))
-                        .toList());
+        return call(chunk, disk -> {
+            oracle.onListed(disk);
+            return files(disk, tier)
+                    .map(file -> new StoredSegment(
+                            file.getKey().extent(), disk.chunk, file.getValue().generation()))
+                    .toList();
+        });
     }
 
     @Override

@@ -55,6 +55,20 @@ class TableSimulationTest {
                         "extent read back");
     }
 
+    /**
+     * Two of these reuse the generation of a write. One removes a drained chunk during a rebuild, and in one a disk loses
+     * a copy just after it has listed it.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {378, 1018, 1067, 1791})
+    void shouldPassRareHistoriesWithoutAnIdentity(final long seed) {
+        final SimulationOptions options = SimulationOptions.of(seed, TableSimulation.STEPS);
+
+        assertThat(TableSimulation.run(options.without(TableSimulation.IDENTITY))
+                        .violations())
+                .isEmpty();
+    }
+
     @Test
     void shouldRepeatAHistoryFromItsSeed() {
         final SimulationOptions options = SimulationOptions.of(1, TableSimulation.STEPS);
