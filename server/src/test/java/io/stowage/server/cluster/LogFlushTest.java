@@ -8,9 +8,13 @@ import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
+import jdk.jfr.consumer.RecordingStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that a member flushes its archive when it deletes old log. With {@code journal.sync = process}, nothing else
- * flushes the snapshot that replaces that log.
+ * Tests that a member flushes its archive after a snapshot. With {@code journal.sync = process}, nothing else flushes the
+ * snapshot, or the log up to its position.
  */
 @Timeout(300)
 @Tag("slow")
@@ -53,6 +57,30 @@ class LogFlushTest {
                     .map(event -> event.getString("path"))
                     .contains(
                             archive.toString(), archive + "/0-1048576.rec", archive + "/1-0.rec", archive + "/2-0.rec");
+        }
+    }
+
+    /**
+     * Another member may fetch this snapshot, and then has no log before it. If it wins the election after a power cut, only
+     * members whose logs reach the snapshot can follow it.
+     */
+    @Test
+    void shouldFlushTheLogAfterASnapshotThatDeletesNothing() {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE);
+                RecordingStream flushes = new RecordingStream()) {
+            final ClusterMember member = cluster.start(0, cluster.context(0).syncLevel(SyncLevel.PROCESS));
+            final Path archive = cluster.directoryOf(0).resolve("archive");
+            cluster.awaitLeader();
+            final Set<String> flushed = ConcurrentHashMap.newKeySet();
+            flushes.enable("jdk.FileForce").withoutThreshold();
+            flushes.onEvent("jdk.FileForce", event -> flushed.add(String.valueOf(event.getString("path"))));
+            flushes.startAsync();
+
+            cluster.await(member::takeSnapshot, "no snapshot was taken");
+
+            final List<String> logAndSnapshot =
+                    List.of(archive + "/0-0.rec", archive + "/1-0.rec", archive + "/2-0.rec");
+            cluster.await(() -> flushed.containsAll(logAndSnapshot), "the log and the snapshot were not flushed");
         }
     }
 }

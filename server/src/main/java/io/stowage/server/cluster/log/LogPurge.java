@@ -53,7 +53,7 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
             long snapshotBytes) {}
 
     /**
-     * Deletes the snapshots and log files that are no longer needed.
+     * Flushes the retained snapshots and the log, and deletes the snapshots and log files that are no longer needed.
      *
      * @param needed the position from which another member needs the log, or {@link #UNBOUNDED}.
      * @param shortfallBytes the space to free regardless of the retention policy. If positive, only the newest snapshot
@@ -102,7 +102,7 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
         final long forSpace = missing > 0 ? first + missing + log.segmentLength() - 1 : 0;
         final long dispensable = rule.logStart(oldest, log.end(), forSpace, UNBOUNDED);
         final long base = log.segmentBase(rule.logStart(oldest, log.end(), forSpace, needed));
-        if (base > first || !surplus.isEmpty()) {
+        if (!kept.isEmpty() || !surplus.isEmpty()) {
             force(kept, log.recordingId());
         }
 
@@ -127,6 +127,9 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
     /**
      * Flushes the recordings of the retained snapshots and the log. With {@code journal.sync = process}, Aeron flushes
      * only the entry that names a snapshot, but a restart needs its recordings and a log that reaches its position.
+     *
+     * <p>The flush is needed even if this member deletes nothing. The log of a member that has fetched a snapshot begins there.
+     * If that member is elected after a power cut, only members whose logs reach the snapshot can follow it.
      */
     private void force(final List<Long> snapshots, final long log) throws IOException {
         final String ids = Stream.concat(snapshots.stream(), Stream.of(log))
