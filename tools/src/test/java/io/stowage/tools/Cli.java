@@ -50,7 +50,7 @@ public final class Cli {
 
     /** Removes the lines that a slow replay prints on standard error. */
     static String withoutProgress(final String err) {
-        return err.replaceAll("(?m)^(replayed|scanned) [\\d,]+ commands, position .*\\R", "");
+        return err.replaceAll("(?m)^((replayed|scanned) [\\d,]+ commands,|read the journal up to) position .*\\R", "");
     }
 
     /** Runs a command with empty standard input. */
