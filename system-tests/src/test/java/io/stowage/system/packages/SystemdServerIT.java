@@ -100,6 +100,8 @@ class SystemdServerIT {
         run(commands.getFirst());
         // A partition for /var/tmp, which the agent could write to, but which systemd empties when the agent stops.
         run("sudo mount --bind /share /var/tmp; sudo mount -o remount,bind,rw /var/tmp; sudo umount /share");
+        // Without a default route, the agent takes the loopback address, which has no link speed.
+        run("sudo ip route add default dev host0");
         run("sudo stowage-setup standalone --with-agent");
         machines.awaitReady(HOST, "stowage-agent");
         assertThat(run("sudo cat /var/lib/stowage/agent.json")).doesNotContain("/var/tmp");
