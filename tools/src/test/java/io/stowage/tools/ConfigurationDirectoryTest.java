@@ -28,6 +28,21 @@ class ConfigurationDirectoryTest {
     }
 
     @Test
+    void shouldServeWithoutSecretsIfTheConfigurationHasNone() throws IOException {
+        Files.createFile(Files.createDirectory(scratch.resolve("etc")).resolve("stowage.conf"));
+
+        assertThat(serve("etc").text()).startsWith("serving cluster ");
+    }
+
+    @Test
+    void shouldNotServeIfTheConfigurationLinksToSecretsThatAreNotMounted() throws IOException {
+        Files.createFile(Files.createDirectory(scratch.resolve("etc")).resolve("stowage.conf"));
+        Files.createSymbolicLink(scratch.resolve("etc/secrets"), scratch.resolve("not-mounted/secrets"));
+
+        assertThat(serve("etc").errorLine(ExitCode.FAILED)).contains("there is no secrets file");
+    }
+
+    @Test
     void shouldNotStartANewClusterIfTheConfigurationIsMissing() throws IOException {
         Files.createDirectory(scratch.resolve("etc"));
 

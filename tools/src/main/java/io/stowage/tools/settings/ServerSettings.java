@@ -16,6 +16,8 @@ import io.stowage.server.config.Key;
 import io.stowage.server.session.SessionContext;
 import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.tools.cli.Version;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -174,8 +176,7 @@ public final class ServerSettings {
     private static void secrets(final Settings settings, final Path directory, final SessionContext sessions) {
         final String configured = settings.string(Key.SERVER_SECRETS_FILE);
         final Path file = directory.resolve(configured.isEmpty() ? DataDirectory.SECRETS : configured);
-        // A link to a missing file means that the secrets are not mounted, not that there are none.
-        if (!configured.isEmpty() || Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        if (!configured.isEmpty() || expectsSecrets(directory)) {
             sessions.secretsFile(file);
         } else {
             sessions.awaitSecretsFile(file);
@@ -183,6 +184,32 @@ public final class ServerSettings {
         final String accounts = settings.string(Key.SERVER_ACCOUNTS_FILE);
         if (!accounts.isEmpty()) {
             sessions.accountsFile(directory.resolve(accounts));
+        }
+    }
+
+    /**
+     * Returns whether the data directory has secrets, or a link to secrets that are not mounted.
+     *
+     * <p>The packages and {@code serve --config-dir} link the secrets together with the configuration, whether they exist or
+     * not. If that directory has the configuration, it is mounted, and missing secrets mean that there are none.
+     */
+    private static boolean expectsSecrets(final Path directory) {
+        final Path secrets = linkTarget(directory.resolve(DataDirectory.SECRETS));
+        if (Files.exists(secrets, LinkOption.NOFOLLOW_LINKS)) {
+            return true;
+        }
+        final Path configuration = linkTarget(directory.resolve(Settings.FILE));
+        final boolean isBesideConfiguration =
+                Files.exists(configuration) && secrets.equals(configuration.resolveSibling(DataDirectory.SECRETS));
+        return Files.isSymbolicLink(directory.resolve(DataDirectory.SECRETS)) && !isBesideConfiguration;
+    }
+
+    /** Follows one link, and returns any other path unchanged. */
+    private static Path linkTarget(final Path path) {
+        try {
+            return Files.isSymbolicLink(path) ? path.resolveSibling(Files.readSymbolicLink(path)) : path;
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
