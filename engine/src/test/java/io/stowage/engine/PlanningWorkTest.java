@@ -29,7 +29,7 @@ class PlanningWorkTest {
             final List<Integer> rowsRead = new ArrayList<>();
 
             // when
-            targets.compute(tables.chunks.pool(0), SpaceClass.CAPACITY, row -> !rowsRead.add(row));
+            targets.compute(tables.chunks.pool(0), SpaceClass.CAPACITY, row -> !rowsRead.add(row), 0);
 
             // then
             assertThat(targets.chunk(1)).isNotEqualTo(1);

@@ -139,12 +139,12 @@ public final class BalancePlanner {
             expireUnconfirmed(pool, tier, false);
         }
         final boolean usesFeedback = cluster.level() >= FeatureLevel.V0_4;
-        targets.compute(pool, tier, isRemoving);
+        targets.compute(pool, tier, isRemoving, nowMs);
         if (usesFeedback && inputs.hasUnconfirmedMoves() && !inputs.hasCopies()) {
             // A running move holds space at its destination. None does, so all unconfirmed moves have failed or were
             // released.
             expireUnconfirmed(pool, tier, true);
-            targets.compute(pool, tier, isRemoving);
+            targets.compute(pool, tier, isRemoving, nowMs);
         }
         imbalance.measure(targets);
         if (usesFeedback && search.review(rules.movableShare(nowMs) == 1, activeMs)) {

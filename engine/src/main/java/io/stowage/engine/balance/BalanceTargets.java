@@ -72,6 +72,7 @@ public final class BalanceTargets {
 
     private int pool;
     private int tier;
+    private long computedAtMs;
 
     /**
      * The highest fill ratio required by any chunk's minimum target ({@link #floor}). Above it, the minimums can be
@@ -113,10 +114,11 @@ public final class BalanceTargets {
      * Computes how many bytes each chunk of a pool's tier should hold. {@code leaves} selects, by table row, the chunks
      * to be drained.
      */
-    public void compute(final int poolRow, final int tierCode, final IntPredicate leaves) {
+    public void compute(final int poolRow, final int tierCode, final IntPredicate leaves, final long nowMs) {
         index.prepare();
         pool = poolRow;
         tier = tierCode;
+        computedAtMs = nowMs;
         start = order.poolStart(pool);
         end = order.poolEnd(pool);
         inputs.read(start, end, tier, leaves);
@@ -213,7 +215,7 @@ public final class BalanceTargets {
             }
         }
         if (disks.isAnyDegraded() && cluster.level() >= FeatureLevel.V0_4) {
-            failing.lower(this, targets, widths.inUse(pool, tier));
+            failing.lower(this, targets, widths.inUse(pool, tier), computedAtMs);
         } else if (disks.isAnyDegraded()) {
             sources.lower(this, targets, widths.widest(pool, tier));
         }

@@ -4,10 +4,13 @@ import io.stowage.codecs.BalanceRole;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.spread.SpreadReports;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.SpaceLimits;
@@ -26,12 +29,14 @@ import java.util.Arrays;
 final class FailingSources {
     private static final int LEVELS = TopologyOrder.ZONE + 1;
 
+    private final ClusterTable cluster;
     private final ChunkTable chunks;
     private final ConfigTable config;
     private final DiskTable disks;
     private final PlanTable plan;
     private final ChunkLoads loads;
     private final SpaceLimits limits;
+    private final SpreadReports reports;
     private final CandidateIndex index;
     private final TopologyOrder order;
 
@@ -48,12 +53,14 @@ final class FailingSources {
     private long spare;
 
     FailingSources(final Tables tables, final CandidateIndex index) {
+        cluster = tables.cluster;
         chunks = tables.chunks;
         config = tables.config;
         disks = tables.disks;
         plan = tables.plan;
         loads = tables.loads;
         limits = tables.limits;
+        reports = new SpreadReports(tables);
         this.index = index;
         order = index.order();
         free = new long[chunks.capacity()];
@@ -67,8 +74,8 @@ final class FailingSources {
      * @param targets indexed by position; on entry, those of degraded and failing chunks equal their loads.
      * @param widths the extent widths in use, with bit w set for width w.
      */
-    void lower(final BalanceTargets pool, final long[] targets, final long widths) {
-        measure(pool, widths);
+    void lower(final BalanceTargets pool, final long[] targets, final long widths, final long nowMs) {
+        measure(pool, widths, nowMs);
         long budgetLeft = DiskTable.budget(config, pool.end() - pool.start());
         for (int urgency = DiskTable.MAX_URGENCY; urgency >= 0; urgency--) {
             for (int position = pool.start(); position < pool.end() && budgetLeft > 0 && spare > 0; position++) {
@@ -92,12 +99,20 @@ final class FailingSources {
         return plan.get(chunk, OfChunk.REFUSALS) >= chunks.segments(chunk, tier);
     }
 
-    private void measure(final BalanceTargets pool, final long widths) {
+    private void measure(final BalanceTargets pool, final long widths, final long nowMs) {
+        // With several widths, the totals cannot show that the remaining nodes have a sibling of every lost segment.
+        // The
+        // extent managers' reports do: their rebuilds are all refused.
+        final boolean keepsSpaceForRebuilds =
+                cluster.level() < FeatureLevel.V0_7 || !reports.areRebuildsIdle(pool.pool(), nowMs);
         long total = 0;
         long urgent = 0;
         for (int position = pool.start(); position < pool.end(); position++) {
             total += nominal(pool, position);
-            urgent += stays(pool, position) ? 0 : pool.load(position);
+            final BalanceRole role = pool.role(position);
+            if (role == BalanceRole.LEAVES || (role == BalanceRole.LOST && keepsSpaceForRebuilds)) {
+                urgent += pool.load(position);
+            }
             free[position] = freeAt(pool, position);
         }
         for (int level = TopologyOrder.NODE; level < LEVELS; level++) {
@@ -210,10 +225,21 @@ final class FailingSources {
             final int to = order.start(destination, level);
             if (from != to) {
                 bytes = Math.min(
-                        bytes, Math.min(held[level][from] - minBytes[level], maxBytes[level] - held[level][to]));
+                        bytes, Math.min(mayLeave(level, from, segmentBytes), maxBytes[level] - held[level][to]));
             }
         }
         return Math.max(0, Math.round(bytes / segmentBytes));
+    }
+
+    /**
+     * Returns how many bytes may leave the failure domain that starts at position {@code from}. A domain that is already
+     * below its minimum shows that the extents are not spread evenly. The totals then give no bound, and from feature
+     * level 7 on each segment is tried.
+     */
+    private double mayLeave(final int level, final int from, final long segmentBytes) {
+        final double aboveMinimum = held[level][from] - minBytes[level];
+        final boolean isUneven = aboveMinimum < -Imbalance.TOLERANCE_EXTENTS * segmentBytes;
+        return isUneven && cluster.level() >= FeatureLevel.V0_7 ? held[level][from] : aboveMinimum;
     }
 
     private void move(final int source, final int destination, final long nominalBytes, final long storedBytes) {

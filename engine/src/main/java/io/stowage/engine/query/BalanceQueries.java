@@ -109,7 +109,7 @@ final class BalanceQueries {
     }
 
     private void encode(final RebalanceReplyEncoder.RowsEncoder row, final int pool, final int tier, final long nowMs) {
-        targets.compute(pool, tier, isRemoving);
+        targets.compute(pool, tier, isRemoving, nowMs);
         imbalance.measure(targets);
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
         final boolean knowsYielding = rebalanceQuery.actingVersion() >= YIELDING_SINCE_VERSION;
@@ -147,7 +147,7 @@ final class BalanceQueries {
             replies.send(query, ResultCode.CONFLICT, Reason.UNKNOWN_POOL, 0, targetsQuery.pool());
             return;
         }
-        targets.compute(pool, targetsQuery.tierRaw(), isRemoving);
+        targets.compute(pool, targetsQuery.tierRaw(), isRemoving, query.timestampMs());
         page.select(
                 targetsQuery.after(),
                 targetsQuery.pageSize(),

@@ -133,7 +133,7 @@ final class DrainQueries {
             if (isTouched[row]) {
                 final int pool = row / SpaceClass.TIERS;
                 final int tier = row % SpaceClass.TIERS;
-                targets.compute(pool, tier, leaves);
+                targets.compute(pool, tier, leaves, query.timestampMs());
                 imbalance.measure(targets);
                 headroom.measure(pool, tier, leaves);
                 evaluate(query.timestampMs());
@@ -160,7 +160,7 @@ final class DrainQueries {
         boolean isFeasible = true;
         for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
             if (isTouched[chunks.pool(chunk) * SpaceClass.TIERS + tier]) {
-                targets.compute(chunks.pool(chunk), tier, leaves);
+                targets.compute(chunks.pool(chunk), tier, leaves, query.timestampMs());
                 headroom.measure(chunks.pool(chunk), tier, leaves);
                 evaluate(query.timestampMs());
                 bytes += loads.reported(chunk, tier);

@@ -128,6 +128,22 @@ public final class SpreadReports {
                 || isCounted(pool, SpaceClass.PERFORMANCE, Count.REBUILDS, nowMs);
     }
 
+    /**
+     * Returns whether the pool is known to have no rebuild that can make progress. Unlike the negation of
+     * {@link #isRebuilding}, this needs a current report from every extent manager that may have data in the pool.
+     */
+    public boolean areRebuildsIdle(final int pool, final long nowMs) {
+        for (int em = 0; em < ems.highWater(); em++) {
+            if (ems.isUsed(em)
+                    && ems.hasData(em)
+                    && !isCurrent(em, nowMs)
+                    && (hasExtents(em, pool) || !hasExtentsInAnyPool(em))) {
+                return false;
+            }
+        }
+        return !isRebuilding(pool, nowMs);
+    }
+
     private boolean hasExtentsInAnyPool(final int em) {
         for (int pool = 0; pool < pools.highWater(); pool++) {
             if (hasExtents(em, pool)) {

@@ -121,6 +121,7 @@ public final class FeatureLevel {
      *   <li>Segments that are missing from the first report after a restart on an unproven table are unexplained.
      *   <li>A leader logs the requests of its TLS clients in batches, and the members number those sessions.
      *   <li>A prefetched placement with several segments on the attached node is rejected once it could be spread.
+     *   <li>A failing disk is emptied beside rebuilds that have no destination, and out of an underfilled failure domain.
      * </ul>
      */
     public static final int V0_7 = 7;

@@ -74,6 +74,16 @@ class MovesEndPropertyTest {
         forEachCluster(seed, 1, false, this::drain);
     }
 
+    /**
+     * Regression seeds. In 15 the failing disk's rack holds less than an even spread would give it; in the others, space
+     * was kept for rebuilds that have no destination.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {15, 17, 142})
+    void shouldEmptyFailingDisksThatOnceKeptTheirData(final int seed) {
+        forEachCluster(seed, 1, false, this::grow);
+    }
+
     /** A regression seed: balance may undo a move of spread repair. */
     @Test
     void shouldEndBalanceInAClusterThatOnceFailed() {
