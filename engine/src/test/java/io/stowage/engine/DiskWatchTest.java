@@ -6,16 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.Ailment;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ChunksQueryEncoder;
+import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.DisksQueryEncoder;
 import io.stowage.codecs.DisksReplyDecoder;
 import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Provision;
+import io.stowage.codecs.ReportSpreadEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.table.RowTable;
@@ -253,6 +257,36 @@ class DiskWatchTest {
         }
 
         assertThat(fixture.targets()).startsWith(0.0).endsWith(0.0, 0.0);
+    }
+
+    /**
+     * With two widths, the totals suggest that the lost segments could use all the free space.
+     *
+     * @param rebuilds the running or queued rebuilds in the extent manager's spread report, or null if it sends none.
+     */
+    @ParameterizedTest
+    @CsvSource({"7, 0, true", "7, 5, false", "7, , false", "6, 0, false"})
+    void shouldKeepSpaceFromAFailingDiskOnlyForRebuildsThatMayProceed(
+            final int level, final Integer rebuilds, final boolean isEmptied) {
+        fixture.close();
+        fixture = new MoveFixture(level);
+        fixture.widths = 1 << 2 | 1 << 3;
+        addNodes(3, 2, 70);
+        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 15_000);
+        fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 1_000);
+        fixture.setConfig(ConfigKey.MASS_FAILURE_HOLD_MS, 0);
+        for (int period = 0; period < 5; period++) {
+            reportFailing(1);
+            IntStream.of(2, 3, 4).forEach(chunk -> reportLatency(chunk, FAST_MICROS));
+            advancePeriods(1);
+        }
+
+        fixture.heartbeat(MoveFixture.EM, true);
+        if (rebuilds != null) {
+            reportRebuilds(rebuilds);
+        }
+
+        assertThat(fixture.targets().getFirst()).isEqualTo(isEmptied ? 50 : 70);
     }
 
     @Test
@@ -580,6 +614,18 @@ class DiskWatchTest {
 
     private void reportFailing(final int chunk) {
         reportDisk(chunk, disk -> disk.diskWarnings(SPARE_LOW));
+    }
+
+    private void reportRebuilds(final int segments) {
+        final LocalEngine local = fixture.local;
+        local.submit(local.begin(new ChunksQueryEncoder(), fixture.operator()).encodedLength());
+        final long safetyVersion = local.reply(new ChunksReplyDecoder()).safetyVersion();
+        local.buffer().setMemory(0, 1_024, (byte) 0);
+        final ReportSpreadEncoder report = local.begin(new ReportSpreadEncoder(), fixture.em(MoveFixture.EM, 1))
+                .safetyVersion(safetyVersion);
+        report.rowsCount(1).next().rebuilds(segments);
+        report.checksCount(0);
+        local.require(local.submit(report.encodedLength()));
     }
 
     private void reportDisk(final int chunk, final Consumer<KeepAliveEncoder> disk) {
