@@ -87,6 +87,8 @@ final class Measurement {
             idle(Figure.KEEPALIVE_CPU, warmUpNs / 3, durationNs);
             system.stopKeepAlives();
             idle(Figure.IDLE_CPU, warmUpNs / 3, durationNs);
+            // The later rows need healthy chunks for their grants.
+            system.startKeepAlives();
         }
         figures.putAll(afterLoads.get());
         if (parts.contains(Part.HANDOVER) && system instanceof StowageContender stowage) {

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.bench.cluster.EtcdCluster;
 import io.stowage.bench.cluster.Members;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +34,30 @@ class MeasurementTest {
         assertThatThrownBy(
                         () -> new Measurement(new DiscardingCluster(), options, _ -> {}).run(options.rows(), Map::of))
                 .hasMessageContaining("did not survive");
+    }
+
+    @Test
+    void shouldSendKeepAlivesAgainAfterMeasuringAClusterWithoutClients() throws IOException {
+        final ProductionOptions options = new ProductionOptions(
+                Set.of(ProductionOptions.Part.IDLE, ProductionOptions.Part.KILL),
+                false,
+                0,
+                1,
+                1,
+                List.of(),
+                List.of(),
+                null);
+        final DiscardingCluster cluster = new DiscardingCluster();
+        final Process member = new ProcessBuilder("cat").start();
+        cluster.processes = Collections.nCopies(Contender.MEMBERS, member);
+
+        try {
+            new Measurement(cluster, options, _ -> {}).run(options.rows(), Map::of);
+        } finally {
+            member.destroy();
+        }
+
+        assertThat(cluster.events).containsExactly("keepalives start", "keepalives stop", "keepalives start", "kill");
     }
 
     @Test
@@ -59,6 +86,9 @@ class MeasurementTest {
     }
 
     private static final class DiscardingCluster implements Contender, Contender.Writer, Members {
+        final List<String> events = new ArrayList<>();
+        List<Process> processes = List.of();
+
         @Override
         public long write(final long value) {
             return 1;
@@ -95,14 +125,18 @@ class MeasurementTest {
 
         @Override
         public List<Process> processes() {
-            return List.of();
+            return processes;
         }
 
         @Override
-        public void startKeepAlives() {}
+        public void startKeepAlives() {
+            events.add("keepalives start");
+        }
 
         @Override
-        public void stopKeepAlives() {}
+        public void stopKeepAlives() {
+            events.add("keepalives stop");
+        }
 
         @Override
         public Contender.Writer connect() {
@@ -116,6 +150,7 @@ class MeasurementTest {
 
         @Override
         public long killLeader() {
+            events.add("kill");
             return 0;
         }
 
