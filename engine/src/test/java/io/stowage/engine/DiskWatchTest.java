@@ -247,14 +247,7 @@ class DiskWatchTest {
     @Test
     void shouldEmptyAFailingDiskWhileADeadNodeCannotBeRebuilt() {
         addNodes(3, 2, 40);
-        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 15_000);
-        fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 1_000);
-        fixture.setConfig(ConfigKey.MASS_FAILURE_HOLD_MS, 0);
-        for (int period = 0; period < 5; period++) {
-            reportFailing(1);
-            IntStream.of(2, 3, 4).forEach(chunk -> reportLatency(chunk, FAST_MICROS));
-            advancePeriods(1);
-        }
+        failFirstDiskAndLoseThirdNode();
 
         assertThat(fixture.targets()).startsWith(0.0).endsWith(0.0, 0.0);
     }
@@ -268,18 +261,10 @@ class DiskWatchTest {
     @CsvSource({"7, 0, true", "7, 5, false", "7, , false", "6, 0, false"})
     void shouldKeepSpaceFromAFailingDiskOnlyForRebuildsThatMayProceed(
             final int level, final Integer rebuilds, final boolean isEmptied) {
-        fixture.close();
-        fixture = new MoveFixture(level);
+        atLevel(level);
         fixture.widths = 1 << 2 | 1 << 3;
         addNodes(3, 2, 70);
-        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 15_000);
-        fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 1_000);
-        fixture.setConfig(ConfigKey.MASS_FAILURE_HOLD_MS, 0);
-        for (int period = 0; period < 5; period++) {
-            reportFailing(1);
-            IntStream.of(2, 3, 4).forEach(chunk -> reportLatency(chunk, FAST_MICROS));
-            advancePeriods(1);
-        }
+        failFirstDiskAndLoseThirdNode();
 
         fixture.heartbeat(MoveFixture.EM, true);
         if (rebuilds != null) {
@@ -287,6 +272,20 @@ class DiskWatchTest {
         }
 
         assertThat(fixture.targets().getFirst()).isEqualTo(isEmptied ? 50 : 70);
+    }
+
+    /** An even spread would put 30 segments in each rack. A log of level 6 must replay with that level's rule. */
+    @ParameterizedTest
+    @CsvSource({"7, 0", "6, 10"})
+    void shouldEmptyAFailingDiskInAnUnderfilledRackFromLevelSeven(final int level, final double target) {
+        atLevel(level);
+        fixture.addChunks(10, "a", "b");
+        fixture.addChunks(35, "c", "c");
+        fixture.report();
+        reportFailing(1);
+        advancePeriods(3);
+
+        assertThat(fixture.targets().getFirst()).isEqualTo(target);
     }
 
     @Test
@@ -325,7 +324,7 @@ class DiskWatchTest {
 
     @Test
     void shouldLowerOnlyOneScoreInASmallPoolAtLevelThree() {
-        atLevelThree();
+        atLevel(FeatureLevel.V0_3);
         addNodes(4, 2, 12);
         reportFailing(1);
         reportFailing(3);
@@ -422,8 +421,7 @@ class DiskWatchTest {
     @ParameterizedTest
     @CsvSource({"5, 0x40, true", "5, 0x80, true", "5, 0x3F, false", "4, 0x40, false"})
     void shouldCountExtendedWarningsFromLevelFive(final int level, final short bits, final boolean isFailing) {
-        fixture.close();
-        fixture = new MoveFixture(level);
+        atLevel(level);
         addChunks(5, 0);
         final Consumer<KeepAliveEncoder> warning =
                 disk -> disk.diskLatencyMicros(FAST_MICROS).diskExtendedWarnings(bits);
@@ -476,7 +474,7 @@ class DiskWatchTest {
     @ParameterizedTest
     @CsvSource({"4, 30", "5, 30", "5, 70", "10, 60", "10, 85"})
     void shouldGrantAsMuchAsWithHealthyDisksAtLevelThree(final int chunks, final int segments) {
-        atLevelThree();
+        atLevel(FeatureLevel.V0_3);
         final int withHealthyDisks;
         try (MoveFixture healthy = new MoveFixture(FeatureLevel.V0_3)) {
             IntStream.range(0, chunks).forEach(i -> healthy.addChunks(segments, "r"));
@@ -561,9 +559,21 @@ class DiskWatchTest {
         }
     }
 
-    private void atLevelThree() {
+    private void atLevel(final int level) {
         fixture.close();
-        fixture = new MoveFixture(FeatureLevel.V0_3);
+        fixture = new MoveFixture(level);
+    }
+
+    /** For three nodes with two disks each. The third node is lost because its chunks send no keepalives. */
+    private void failFirstDiskAndLoseThirdNode() {
+        fixture.setConfig(ConfigKey.CHUNK_SESSION_TIMEOUT_MS, 15_000);
+        fixture.setConfig(ConfigKey.RECOVER_DELAY_MS, 1_000);
+        fixture.setConfig(ConfigKey.MASS_FAILURE_HOLD_MS, 0);
+        for (int period = 0; period < 5; period++) {
+            reportFailing(1);
+            IntStream.of(2, 3, 4).forEach(chunk -> reportLatency(chunk, FAST_MICROS));
+            advancePeriods(1);
+        }
     }
 
     /** Adds nodes with several disks each. Chunks are numbered node by node. */

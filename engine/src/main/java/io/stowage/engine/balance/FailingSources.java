@@ -101,8 +101,7 @@ final class FailingSources {
 
     private void measure(final BalanceTargets pool, final long widths, final long nowMs) {
         // With several widths, the totals cannot show that the remaining nodes have a sibling of every lost segment.
-        // The
-        // extent managers' reports do: their rebuilds are all refused.
+        // The extent managers' reports do: their rebuilds are all refused.
         final boolean keepsSpaceForRebuilds =
                 cluster.level() < FeatureLevel.V0_7 || !reports.areRebuildsIdle(pool.pool(), nowMs);
         long total = 0;
