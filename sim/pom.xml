@@ -13,6 +13,11 @@
   <name>Stowage sim</name>
   <description>Deterministic simulation.</description>
 
+  <properties>
+    <!-- At full size, KeeperPollTest holds a million extents and queues repairs for two thirds of them. -->
+    <tests.flags>${tests.memory} -Xmx2g ${tests.compiler}</tests.flags>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.stowage</groupId>
