@@ -2,6 +2,8 @@ package io.stowage.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,22 @@ class BenchMainTest {
 
         assertThat(program.status()).isEqualTo(1);
         assertThat(program.err()).startsWith("stowage: there is no launcher " + directory.resolve("none"));
+    }
+
+    @Test
+    void shouldBuildTheCommandFirstAndSayWhyItsServerExited(@TempDir final Path directory) throws IOException {
+        final Path launcher = Files.writeString(directory.resolve("stowage"), """
+                #!/bin/sh
+                [ "$STOWAGE_BUILD" = off ] || touch "$0.built"
+                [ -e "$0.built" ] || { echo 'no main class' >&2; exit 1; }
+                [ "$1" != up ] || { printf 'starting\\nthe disk is full\\n\\n' >&2; exit 1; }
+                """);
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+
+        final Program program = Program.run("bench", "commands", "--launcher", launcher.toString());
+
+        assertThat(program.status()).isEqualTo(1);
+        assertThat(program.err()).isEqualToIgnoringNewLines("stowage: the server has exited: the disk is full");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.stowage.bench.commands;
 
 import io.stowage.bench.harness.BenchException;
+import io.stowage.bench.harness.Child;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Numbers;
 import io.stowage.codecs.wire.FileErrors;
@@ -21,6 +22,8 @@ public final class CommandsBenchmark {
     /** The time allowed for the launcher to build its class cache after the first command. */
     private static final long WARM_UP_SECONDS = 30;
 
+    private static final long BUILD_SECONDS = 1_200;
+
     private static final String UP = "Allocate from another shell";
 
     private CommandsBenchmark() {}
@@ -34,6 +37,8 @@ public final class CommandsBenchmark {
             throw new BenchException("there is no launcher " + launcher + "; run this in a checkout, or name it");
         }
         final String program = launcher.toAbsolutePath().toString();
+        // Starting a benchmark builds only the benchmarks. The timed commands skip the check for changed sources.
+        Child.run(BUILD_SECONDS, List.of(program, "--version"));
         try (RunDirectory directory = new RunDirectory(null)) {
             final String data = directory.path().toString();
             final Process server =
@@ -68,12 +73,16 @@ public final class CommandsBenchmark {
 
     private static void awaitChunks(final Process server) throws IOException {
         final BufferedReader lines = server.inputReader(StandardCharsets.UTF_8);
+        String last = "it printed nothing";
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (line.startsWith(UP)) {
                 return;
             }
+            if (!line.isBlank()) {
+                last = line;
+            }
         }
-        throw new BenchException("the server ended: run 'stowage up' to see why");
+        throw new BenchException("the server has exited: " + last);
     }
 
     /** Runs the commands in turn, {@code runs} times after a warm-up, and returns the median seconds by name. */
