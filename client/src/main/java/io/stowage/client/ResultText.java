@@ -144,6 +144,10 @@ public final class ResultText {
                 "every chunk that could take the segment is much fuller than its own; to empty a chunk, remove it";
             case MOVE_LOWERS_SPREAD ->
                 "every possible destination would reduce the extent's spread; move another segment";
+            case SURVIVAL_DOMAIN_FULL ->
+                "space is left only where SURVIVE_LOSS_OF forbids another segment of the extent";
+            case SURVIVAL_IMPOSSIBLE ->
+                "the pool has too few failure domains, or the extent too few segments, to meet SURVIVE_LOSS_OF";
             case SPREAD_AWAITED ->
                 "the chunks that would preserve the extent's spread are in maintenance, unresponsive or"
                         + " starting; try again later";

@@ -331,6 +331,13 @@
       <validValue name="BRICK" description="A chassis of nodes; a node without a brick counts as one">3</validValue>
       <validValue name="RACK" description="A rack">4</validValue>
     </enum>
+    <enum name="SurvivalRule" encodingType="uint8" sinceVersion="8" description="The failure domain whose loss new data must survive. These are the values of SURVIVE_LOSS_OF">
+      <validValue name="NONE" description="No rule">0</validValue>
+      <validValue name="NODE" description="A node with all its chunks">1</validValue>
+      <validValue name="BRICK" description="A chassis of nodes; a node without a brick counts as one">2</validValue>
+      <validValue name="RACK" description="A rack">3</validValue>
+      <validValue name="ZONE" description="A zone">4</validValue>
+    </enum>
     <enum name="ResultCode" encodingType="uint8" description="The outcome of a command">
       <validValue name="OK" description="Done">0</validValue>
       <validValue name="PARTIAL" description="Part of the request was granted">1</validValue>
@@ -460,6 +467,8 @@
       <validValue name="UNEXPLAINED_SEGMENTS" sinceVersion="6" description="The chunk holds segments that their extent manager's table does not account for. Expected: the extent manager; found: the chunk">115</validValue>
       <validValue name="LISTING_DISKS" sinceVersion="6" description="An extent manager has just started and is still listing the disks; try again. Expected: the extent manager; found: the chunk">116</validValue>
       <validValue name="LOSS_DIFFERS" sinceVersion="7" description="The extent manager's table lacks another number of segments than the command accepts. Expected: the missing segments; found: the accepted ones">117</validValue>
+      <validValue name="SURVIVAL_DOMAIN_FULL" sinceVersion="8" description="Space is left only where SURVIVE_LOSS_OF forbids another segment of the extent. Expected: the SurvivalRule; found: the id of a node in a domain that is full">118</validValue>
+      <validValue name="SURVIVAL_IMPOSSIBLE" sinceVersion="8" description="No placement in this pool can make such an extent meet SURVIVE_LOSS_OF, whatever its free space. Expected: the SurvivalRule; found: the pool's number of such domains">119</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster settings, which are stored in the log">
       <validValue name="EXTENT_BYTES" description="Size of an extent, bytes">1</validValue>
@@ -503,6 +512,7 @@
       <validValue name="RESTORE_WAIT_MS" sinceVersion="5" description="The longest that reservations wait for space reports after a restore, from when the first extent manager connects, milliseconds">39</validValue>
       <validValue name="RESTART_LOSS_TOLERANCE" sinceVersion="7" description="Segments that the first report of a restarted extent manager may lack before its table counts as incomplete">40</validValue>
       <validValue name="COPY_BYTES_PER_SECOND_PER_NODE" sinceVersion="8" description="Cap on the rebuild and move traffic of each node, in each direction; 0 means no cap">41</validValue>
+      <validValue name="SURVIVE_LOSS_OF" sinceVersion="8" description="The failure domain whose loss new data must survive, as a SurvivalRule">42</validValue>
     </enum>
     <enum name="MemberAction" encodingType="uint8" description="What a member of a cluster is instructed to do">
       <validValue name="HAND_OVER" description="Give up leadership; the other members elect the successor">1</validValue>
@@ -1350,6 +1360,7 @@
     <field name="tier" id="7" type="Tier" description="Tier"/>
     <field name="provision" id="8" type="Provision" description="Provision"/>
     <field name="priority" id="9" type="Priority" description="Priority"/>
+    <field name="ecData" id="12" type="uint8" presence="optional" sinceVersion="8" description="k of EC(k,m), where m is segments minus k; 0: replicated, or not known"/>
     <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="The chunks of all placements, concatenated; at most 1,024">
       <field name="chunk" id="11" type="uint32" description="Chunk id"/>
     </group>
@@ -1368,6 +1379,7 @@
     <field name="tier" id="5" type="Tier" description="Tier"/>
     <field name="provision" id="6" type="Provision" description="Provision"/>
     <field name="priority" id="7" type="Priority" description="Priority"/>
+    <field name="ecData" id="8" type="uint8" presence="optional" sinceVersion="8" description="k of EC(k,m), where m is segments minus k; 0: replicated, or not known"/>
   </sbe:message>
 
   <!-- Replies to commands -->
@@ -1474,6 +1486,8 @@
       <field name="result" id="9" type="ResultCode" description="OK, PARTIAL, NO_SPACE, NO_DOMAIN or MALFORMED"/>
       <field name="reason" id="12" type="Reason" presence="optional" sinceVersion="3" description="If not granted in full: the reason, which also shows whether to retry later"/>
       <field name="prioritizedShareReached" id="13" type="BooleanType" presence="optional" sinceVersion="5" description="TRUE with CHUNKS_FULL if there is free space, but PRIORITIZED_SHARE_PPM does not allow its use"/>
+      <field name="survivalRule" id="14" type="SurvivalRule" presence="optional" sinceVersion="8" description="With SURVIVAL_DOMAIN_FULL or SURVIVAL_IMPOSSIBLE: the rule that applies to the pool"/>
+      <field name="fullDomainNode" id="15" type="uint32" presence="optional" sinceVersion="8" description="With SURVIVAL_DOMAIN_FULL: the id of a node in a domain that is full"/>
       <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="Extent by extent, the segments of each in order">
         <field name="chunk" id="11" type="uint32" description="Chunk id"/>
       </group>

@@ -106,7 +106,9 @@ public enum Setting {
     /** The segments that a restarted extent manager's first report may lack before its table counts as incomplete. */
     RESTART_LOSS_TOLERANCE(ConfigKey.RESTART_LOSS_TOLERANCE, 16, 0, 1_000_000, FeatureLevel.V0_7),
     /** The cap on the rebuild and move traffic of each node, in each direction. 0 means no cap. */
-    COPY_BYTES_PER_SECOND_PER_NODE(ConfigKey.COPY_BYTES_PER_SECOND_PER_NODE, 0, 0, 1L << 40, FeatureLevel.V0_8);
+    COPY_BYTES_PER_SECOND_PER_NODE(ConfigKey.COPY_BYTES_PER_SECOND_PER_NODE, 0, 0, 1L << 40, FeatureLevel.V0_8),
+    /** The failure domain whose loss new data must survive, as a {@code SurvivalRule}. */
+    SURVIVE_LOSS_OF(ConfigKey.SURVIVE_LOSS_OF, 0, 0, 4, FeatureLevel.V0_8);
 
     private static final Setting[] BY_CODE = byCode();
 
