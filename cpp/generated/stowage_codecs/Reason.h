@@ -136,6 +136,9 @@ public:
         UNEXPLAINED_SEGMENTS = static_cast<std::uint16_t>(115),
         LISTING_DISKS = static_cast<std::uint16_t>(116),
         LOSS_DIFFERS = static_cast<std::uint16_t>(117),
+        SURVIVAL_DOMAIN_FULL = static_cast<std::uint16_t>(118),
+        SURVIVAL_IMPOSSIBLE = static_cast<std::uint16_t>(119),
+        CLUSTER_WIDE_SETTING = static_cast<std::uint16_t>(120),
         SBE_UNKNOWN = static_cast<std::uint16_t>(65535),
         NULL_VALUE = static_cast<std::uint16_t>(65535)
     };
@@ -249,6 +252,9 @@ public:
             case static_cast<std::uint16_t>(115): return UNEXPLAINED_SEGMENTS;
             case static_cast<std::uint16_t>(116): return LISTING_DISKS;
             case static_cast<std::uint16_t>(117): return LOSS_DIFFERS;
+            case static_cast<std::uint16_t>(118): return SURVIVAL_DOMAIN_FULL;
+            case static_cast<std::uint16_t>(119): return SURVIVAL_IMPOSSIBLE;
+            case static_cast<std::uint16_t>(120): return CLUSTER_WIDE_SETTING;
             case static_cast<std::uint16_t>(65535): return NULL_VALUE;
         }
 
@@ -364,6 +370,9 @@ public:
             case UNEXPLAINED_SEGMENTS: return "UNEXPLAINED_SEGMENTS";
             case LISTING_DISKS: return "LISTING_DISKS";
             case LOSS_DIFFERS: return "LOSS_DIFFERS";
+            case SURVIVAL_DOMAIN_FULL: return "SURVIVAL_DOMAIN_FULL";
+            case SURVIVAL_IMPOSSIBLE: return "SURVIVAL_IMPOSSIBLE";
+            case CLUSTER_WIDE_SETTING: return "CLUSTER_WIDE_SETTING";
             case NULL_VALUE: return "NULL_VALUE";
         }
 

@@ -93,6 +93,7 @@
 #include "Funnel.h"
 #include "PolicyObstacle.h"
 #include "GroupSizeEncoding.h"
+#include "SurvivalRule.h"
 #include "Reason.h"
 #include "AdminState.h"
 #include "RepositionKind.h"
@@ -566,11 +567,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(49));
+            dimensions.blockLength(static_cast<std::uint16_t>(54));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 49;
+            m_blockLength = 54;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -584,7 +585,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 49;
+            return 54;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1070,6 +1071,139 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *survivalRuleMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t survivalRuleId() SBE_NOEXCEPT
+        {
+            return 14;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t survivalRuleSinceVersion() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD bool survivalRuleInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= survivalRuleSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t survivalRuleEncodingOffset() SBE_NOEXCEPT
+        {
+            return 49;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t survivalRuleEncodingLength() SBE_NOEXCEPT
+        {
+            return 1;
+        }
+
+        SBE_NODISCARD std::uint8_t survivalRuleRaw() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 8)
+            {
+                return static_cast<std::uint8_t>(255);
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 49, sizeof(std::uint8_t));
+            return (val);
+        }
+
+        SBE_NODISCARD SurvivalRule::Value survivalRule() const
+        {
+            if (m_actingVersion < 8)
+            {
+                return SurvivalRule::NULL_VALUE;
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 49, sizeof(std::uint8_t));
+            return SurvivalRule::get((val));
+        }
+
+        Items &survivalRule(const SurvivalRule::Value value) SBE_NOEXCEPT
+        {
+            std::uint8_t val = (value);
+            std::memcpy(m_buffer + m_offset + 49, &val, sizeof(std::uint8_t));
+            return *this;
+        }
+
+        SBE_NODISCARD static const char *fullDomainNodeMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t fullDomainNodeId() SBE_NOEXCEPT
+        {
+            return 15;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t fullDomainNodeSinceVersion() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD bool fullDomainNodeInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= fullDomainNodeSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t fullDomainNodeEncodingOffset() SBE_NOEXCEPT
+        {
+            return 50;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t fullDomainNodeNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT32;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t fullDomainNodeMinValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint32_t fullDomainNodeMaxValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0xfffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t fullDomainNodeEncodingLength() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD std::uint32_t fullDomainNode() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 8)
+            {
+                return UINT32_C(0xffffffff);
+            }
+
+            std::uint32_t val;
+            std::memcpy(&val, m_buffer + m_offset + 50, sizeof(std::uint32_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+        }
+
+        Items &fullDomainNode(const std::uint32_t value) SBE_NOEXCEPT
+        {
+            std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+            std::memcpy(m_buffer + m_offset + 50, &val, sizeof(std::uint32_t));
+            return *this;
+        }
+
         class Chunks
         {
         private:
@@ -1383,6 +1517,14 @@ public:
             builder << ", ";
             builder << R"("prioritizedShareReached": )";
             builder << '"' << writer.prioritizedShareReached() << '"';
+
+            builder << ", ";
+            builder << R"("survivalRule": )";
+            builder << '"' << writer.survivalRule() << '"';
+
+            builder << ", ";
+            builder << R"("fullDomainNode": )";
+            builder << +writer.fullDomainNode();
 
             builder << ", ";
             {

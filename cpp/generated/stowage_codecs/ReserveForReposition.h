@@ -93,6 +93,7 @@
 #include "Funnel.h"
 #include "PolicyObstacle.h"
 #include "GroupSizeEncoding.h"
+#include "SurvivalRule.h"
 #include "Reason.h"
 #include "AdminState.h"
 #include "RepositionKind.h"

@@ -34,6 +34,7 @@ import io.stowage.codecs.MoveChunkEncoder;
 import io.stowage.codecs.MoveNodeEncoder;
 import io.stowage.codecs.NodesQueryEncoder;
 import io.stowage.codecs.PauseRebalanceEncoder;
+import io.stowage.codecs.PoolConfigQueryEncoder;
 import io.stowage.codecs.PoolsQueryEncoder;
 import io.stowage.codecs.RebalanceWindowEncoder;
 import io.stowage.codecs.RegisterChunkEncoder;
@@ -50,6 +51,7 @@ import io.stowage.codecs.RevokeEncoder;
 import io.stowage.codecs.SetConfigEncoder;
 import io.stowage.codecs.SetLicenceEncoder;
 import io.stowage.codecs.SetMemberListEncoder;
+import io.stowage.codecs.SetPoolConfigEncoder;
 import io.stowage.codecs.SpaceQueryEncoder;
 import io.stowage.codecs.StateHashQueryEncoder;
 import io.stowage.codecs.StatusQueryEncoder;
@@ -576,7 +578,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Changes a cluster-wide setting.
+     * Changes a cluster-wide setting. Pools that override it keep their own value.
      *
      * @param key the setting.
      * @param value the new value, in the setting's unit.
@@ -584,6 +586,34 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long configure(final ConfigKey key, final long value) {
         return send(begin(new SetConfigEncoder()).value(value).key(key));
+    }
+
+    /**
+     * Gives a pool its own value of a setting. Needs feature level 8. A setting that only the whole cluster has is
+     * refused with {@code CLUSTER_WIDE_SETTING}.
+     *
+     * @param pool the pool id.
+     * @param key the setting.
+     * @param value the pool's value, in the setting's unit. It stays an override even if it equals the cluster's.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long configurePool(final int pool, final ConfigKey key, final long value) {
+        return send(begin(new SetPoolConfigEncoder())
+                .value(value)
+                .pool(pool)
+                .key(key)
+                .reset(BooleanType.FALSE));
+    }
+
+    /**
+     * Removes a pool's own value of a setting, if it has one, so that the cluster's applies. Needs feature level 8.
+     *
+     * @param pool the pool id.
+     * @param key the setting.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long resetPoolConfig(final int pool, final ConfigKey key) {
+        return send(begin(new SetPoolConfigEncoder()).pool(pool).key(key).reset(BooleanType.TRUE));
     }
 
     /**
@@ -705,6 +735,18 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long queryConfig() {
         return send(begin(new ConfigQueryEncoder()));
+    }
+
+    /**
+     * Queries one page of the settings that pools override. A server before version 0.8 has none, and refuses the
+     * query with {@code UNKNOWN_TEMPLATE}.
+     *
+     * @param after the {@code next()} value of the previous page, or 0 for the first page.
+     * @param pageSize the maximum number of entries, or 0 for as many as fit.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long queryPoolConfig(final int after, final int pageSize) {
+        return send(begin(new PoolConfigQueryEncoder()).after(after).pageSize(pageSize));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.LicenceReplyDecoder;
 import io.stowage.codecs.MemberListReplyDecoder;
 import io.stowage.codecs.NodesReplyDecoder;
+import io.stowage.codecs.PoolConfigReplyDecoder;
 import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemovalReplyDecoder;
@@ -146,6 +147,14 @@ public interface OperatorListener {
      * @param reply the values of all settings.
      */
     default void onConfig(final long correlationId, final ConfigReplyDecoder reply) {}
+
+    /**
+     * Called with one page of the settings that pools override.
+     *
+     * @param correlationId the id of the query.
+     * @param reply the pools' own values.
+     */
+    default void onPoolConfig(final long correlationId, final PoolConfigReplyDecoder reply) {}
 
     /**
      * Called with the reply to a licence query.

@@ -12,6 +12,7 @@ import io.stowage.codecs.MaintenanceChangedDecoder;
 import io.stowage.codecs.MemberListReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.NodesReplyDecoder;
+import io.stowage.codecs.PoolConfigReplyDecoder;
 import io.stowage.codecs.PoolReplyDecoder;
 import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.RegisterChunkReplyDecoder;
@@ -55,6 +56,7 @@ final class OperatorReplies {
     private final TopologyReplyDecoder topology = new TopologyReplyDecoder();
     private final StatusReplyDecoder status = new StatusReplyDecoder();
     private final ConfigReplyDecoder config = new ConfigReplyDecoder();
+    private final PoolConfigReplyDecoder poolConfig = new PoolConfigReplyDecoder();
     private final HeadroomReplyDecoder headroom = new HeadroomReplyDecoder();
     private final LicenceReplyDecoder licence = new LicenceReplyDecoder();
     private final MemberListReplyDecoder memberList = new MemberListReplyDecoder();
@@ -154,6 +156,8 @@ final class OperatorReplies {
                 listener.onStatus(correlationId, status.wrapAndApplyHeader(frame, offset, head));
             case ConfigReplyDecoder.TEMPLATE_ID ->
                 listener.onConfig(correlationId, config.wrapAndApplyHeader(frame, offset, head));
+            case PoolConfigReplyDecoder.TEMPLATE_ID ->
+                listener.onPoolConfig(correlationId, poolConfig.wrapAndApplyHeader(frame, offset, head));
             case LicenceReplyDecoder.TEMPLATE_ID ->
                 listener.onLicence(correlationId, licence.wrapAndApplyHeader(frame, offset, head));
             case MemberListReplyDecoder.TEMPLATE_ID ->

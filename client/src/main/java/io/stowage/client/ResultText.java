@@ -144,6 +144,7 @@ public final class ResultText {
                 "every chunk that could take the segment is much fuller than its own; to empty a chunk, remove it";
             case MOVE_LOWERS_SPREAD ->
                 "every possible destination would reduce the extent's spread; move another segment";
+            case CLUSTER_WIDE_SETTING -> "the setting applies to the whole cluster, and no pool can override it";
             case SURVIVAL_DOMAIN_FULL ->
                 "space is left only where SURVIVE_LOSS_OF forbids another segment of the extent";
             case SURVIVAL_IMPOSSIBLE ->

@@ -469,6 +469,7 @@
       <validValue name="LOSS_DIFFERS" sinceVersion="7" description="The extent manager's table lacks another number of segments than the command accepts. Expected: the missing segments; found: the accepted ones">117</validValue>
       <validValue name="SURVIVAL_DOMAIN_FULL" sinceVersion="8" description="Space is left only where SURVIVE_LOSS_OF forbids another segment of the extent. Expected: the SurvivalRule; found: the id of a node in a domain that is full">118</validValue>
       <validValue name="SURVIVAL_IMPOSSIBLE" sinceVersion="8" description="No placement in this pool can make such an extent meet SURVIVE_LOSS_OF, whatever its free space. Expected: the SurvivalRule; found: the pool's number of such domains">119</validValue>
+      <validValue name="CLUSTER_WIDE_SETTING" sinceVersion="8" description="The setting applies to the whole cluster, and no pool can override it; found: the key">120</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster settings, which are stored in the log">
       <validValue name="EXTENT_BYTES" description="Size of an extent, bytes">1</validValue>
@@ -1144,6 +1145,13 @@
     <field name="em" id="2" type="uint32" description="Extent manager id"/>
     <field name="segments" id="3" type="int64" description="Number of missing segments, as in the fault TABLE_INCOMPLETE; any other number is refused"/>
   </sbe:message>
+  <sbe:message name="SetPoolConfig" id="92" sinceVersion="8" description="Gives a pool its own value of a cluster setting, or removes that override. Idempotent. Needs feature level 8">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="value" id="2" type="int64" description="The pool's value, in the unit of the key; ignored with reset"/>
+    <field name="pool" id="3" type="uint32" description="Pool id"/>
+    <field name="key" id="4" type="ConfigKey" description="Key"/>
+    <field name="reset" id="5" type="BooleanType" description="Remove the override instead, so that the cluster's value applies"/>
+  </sbe:message>
 
   <!-- Members of a cluster: in its replicated log, but not in the state or the journal. -->
 
@@ -1231,6 +1239,12 @@
 
   <sbe:message name="ConfigQuery" id="157" description="Lists the cluster configuration">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+  </sbe:message>
+
+  <sbe:message name="PoolConfigQuery" id="180" sinceVersion="8" description="Lists the settings that pools override. Every other setting of a pool has the cluster's value">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="The next value of the previous page; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
   </sbe:message>
 
   <sbe:message name="TopologyQuery" id="158" description="Lists zones, racks and bricks">
@@ -1773,6 +1787,17 @@
     </group>
   </sbe:message>
 
+  <sbe:message name="PoolConfigReply" id="280" sinceVersion="8" description="Reply to PoolConfigQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per override">
+      <field name="value" id="4" type="int64" description="The pool's value"/>
+      <field name="pool" id="5" type="uint32" description="Pool id"/>
+      <field name="key" id="6" type="ConfigKey" description="Key"/>
+      <field name="name" id="7" type="Name" description="Name of the pool"/>
+    </group>
+  </sbe:message>
+
   <sbe:message name="TopologyReply" id="258" description="Reply to TopologyQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
@@ -1827,7 +1852,7 @@
   <sbe:message name="HeadroomReply" id="263" description="Reply to HeadroomQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
-    <field name="configured" id="3" type="FailureDomain" description="Failure domain for whose rebuild new data must leave space (REBUILD_HEADROOM)"/>
+    <field name="configured" id="3" type="FailureDomain" description="Failure domain for whose rebuild new data must leave space: the cluster's REBUILD_HEADROOM, which a pool may override"/>
     <group name="rows" id="4" dimensionType="groupSizeEncoding" description="One entry per pool and tier that has capacity">
       <field name="capacityBytes" id="5" type="uint64" description="Valid capacity, bytes"/>
       <field name="allocatedBytes" id="6" type="uint64" description="Allocated, bytes"/>
@@ -1866,6 +1891,7 @@
       <field name="thinUsedBytes" id="39" type="uint64" presence="optional" sinceVersion="7" description="Usage that counts towards thinLimit, bytes"/>
       <field name="thinUsableBytes" id="40" type="uint64" presence="optional" sinceVersion="7" description="Maximum usage, bytes; below thinUsedBytes if the limit is exceeded"/>
       <field name="thinNewBytes" id="41" type="uint64" presence="optional" sinceVersion="7" description="Space left for new thin data, regardless of the licence, bytes"/>
+      <field name="poolConfigured" id="42" type="FailureDomain" presence="optional" sinceVersion="8" description="The REBUILD_HEADROOM that applies to this pool; absent: as configured for the cluster"/>
     </group>
   </sbe:message>
 

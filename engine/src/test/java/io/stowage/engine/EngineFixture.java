@@ -255,6 +255,14 @@ class EngineFixture extends LoggedEngine {
         return local.configure(operator(), key, value);
     }
 
+    ResultCode setConfig(final int pool, final ConfigKey key, final long value) {
+        return local.configure(operator(), pool, key, value);
+    }
+
+    ResultCode resetOverride(final int pool, final ConfigKey key) {
+        return local.resetOverride(operator(), pool, key);
+    }
+
     ResultCode sendChunkCommand(final int templateId, final int chunk) {
         return send(buffer -> {
             final RemoveChunkEncoder encoder = Blank.message(new RemoveChunkEncoder(), buffer, headerEncoder);

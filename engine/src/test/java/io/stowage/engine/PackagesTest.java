@@ -30,6 +30,7 @@ class PackagesTest {
             Map.entry("LimitsTable", List.of("cluster")),
             Map.entry("ClusterTable", List.of("cluster", "topology", "chunk", "space", "placement", "slots")),
             Map.entry("ConfigTable", List.of("cluster")),
+            Map.entry("PoolConfigTable", List.of("cluster", "topology")),
             Map.entry("MemberListTable", List.of("cluster")),
             Map.entry("DomainTable", List.of("topology")),
             Map.entry("NodeTable", List.of("topology", "chunk")),

@@ -155,7 +155,7 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Changes a cluster setting.
+     * Changes a cluster setting. Pools that override it keep their own value.
      *
      * @param key the setting.
      * @param value the new value, in the setting's unit.
@@ -163,6 +163,29 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
      */
     public Outcome configure(final ConfigKey key, final long value) {
         return command(() -> client.configure(key, value));
+    }
+
+    /**
+     * Gives a pool its own value of a setting. Needs feature level 8.
+     *
+     * @param pool the pool id.
+     * @param key the setting.
+     * @param value the pool's value, in the setting's unit. It stays an override even if it equals the cluster's.
+     * @return the outcome; its reason is {@code CLUSTER_WIDE_SETTING} if no pool can override the setting.
+     */
+    public Outcome configurePool(final int pool, final ConfigKey key, final long value) {
+        return command(() -> client.configurePool(pool, key, value));
+    }
+
+    /**
+     * Removes a pool's own value of a setting, if it has one, so that the cluster's applies. Needs feature level 8.
+     *
+     * @param pool the pool id.
+     * @param key the setting.
+     * @return the outcome.
+     */
+    public Outcome resetPoolConfig(final int pool, final ConfigKey key) {
+        return command(() -> client.resetPoolConfig(pool, key));
     }
 
     /**

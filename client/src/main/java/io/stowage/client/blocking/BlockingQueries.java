@@ -27,6 +27,8 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.NodesQueryEncoder;
 import io.stowage.codecs.NodesReplyDecoder;
+import io.stowage.codecs.PoolConfigQueryEncoder;
+import io.stowage.codecs.PoolConfigReplyDecoder;
 import io.stowage.codecs.PoolsQueryEncoder;
 import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.Reason;
@@ -294,6 +296,18 @@ public sealed class BlockingQueries permits BlockingOperator {
                 request(begin(new ConfigQueryEncoder()), new ConfigReplyDecoder())
                         .rows(),
                 ReplyRows::config);
+    }
+
+    /** {@return the settings that apply to each pool; a server before version 0.8 has no overrides} */
+    public PoolSettings poolSettings() {
+        return new PoolSettings(config(), listing(OverrideRow::of, after -> {
+            final DirectBuffer frame = send(begin(new PoolConfigQueryEncoder()).after(after));
+            if (outcome(frame).reason() == Reason.UNKNOWN_TEMPLATE) {
+                return new Page<PoolConfigReplyDecoder.RowsDecoder>(0, List.of());
+            }
+            final PoolConfigReplyDecoder reply = decode(frame, new PoolConfigReplyDecoder());
+            return new Page<>(reply.next(), reply.rows());
+        }));
     }
 
     /**

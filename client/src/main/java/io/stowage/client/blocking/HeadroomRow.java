@@ -27,7 +27,7 @@ import io.stowage.codecs.Tier;
  * @param losableZones the same for zones.
  * @param tier the tier.
  * @param kept the kind of failure domain for which space is actually set aside, or {@code NONE}.
- * @param configured the kind of failure domain that {@code REBUILD_HEADROOM} specifies.
+ * @param configured the kind of failure domain that {@code REBUILD_HEADROOM} specifies for this pool.
  * @param name the pool name.
  */
 public record HeadroomRow(

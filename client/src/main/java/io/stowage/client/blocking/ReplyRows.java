@@ -123,7 +123,7 @@ final class ReplyRows {
                 (int) row.losableZones(),
                 row.tier(),
                 row.kept(),
-                configured,
+                row.poolConfigured() == FailureDomain.NULL_VAL ? configured : row.poolConfigured(),
                 row.name());
     }
 

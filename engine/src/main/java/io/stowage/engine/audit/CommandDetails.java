@@ -31,6 +31,7 @@ import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
+import io.stowage.codecs.SetPoolConfigDecoder;
 import io.stowage.codecs.wire.TableVersions;
 import io.stowage.engine.command.CommandShape;
 import io.stowage.engine.command.Frame;
@@ -62,6 +63,7 @@ final class CommandDetails {
         listed = new BitSet(Math.max(tables.nodes.capacity(), tables.domains.capacity()));
         for (final MessageDecoderFlyweight decoder : List.of(
                 new SetConfigDecoder(),
+                new SetPoolConfigDecoder(),
                 new RegisterNodeDecoder(),
                 new MoveNodeDecoder(),
                 new RenameNodeDecoder(),
@@ -214,6 +216,7 @@ final class CommandDetails {
                 name("subject", command, RevokeDecoder.subjectEncodingOffset());
                 constant("reinstate", command.reinstate());
             }
+            case SetPoolConfigDecoder.TEMPLATE_ID -> setPoolConfig((SetPoolConfigDecoder) decoder);
             case AcceptLossDecoder.TEMPLATE_ID -> acceptLoss((AcceptLossDecoder) decoder);
             case AcceptTableDecoder.TEMPLATE_ID -> acceptTable((AcceptTableDecoder) decoder);
             default -> {}
@@ -283,6 +286,19 @@ final class CommandDetails {
     private ConfigKey asKnownToAllMembers(final ConfigKey key) {
         final Setting setting = Setting.ofCode(key.value());
         return setting == null || setting.isKnownAt(tables.cluster.level()) ? key : ConfigKey.SBE_UNKNOWN;
+    }
+
+    private void setPoolConfig(final SetPoolConfigDecoder command) {
+        // Members of older versions record the refused command without its fields.
+        if (tables.cluster.level() >= FeatureLevel.V0_8) {
+            pool(command.pool());
+            constant("key", asKnownToAllMembers(command.key()));
+            if (command.reset() == BooleanType.TRUE) {
+                constant("reset", command.reset());
+            } else {
+                out.field("value").number(command.value());
+            }
+        }
     }
 
     private void acceptLoss(final AcceptLossDecoder command) {

@@ -62,16 +62,16 @@ public final class BalanceRules {
             return BalanceState.OUTSIDE_WINDOW;
         } else if (cluster.reportsOwed() > 0) {
             return BalanceState.REPORTS_OWED;
-        } else if (FreeSlots.moveLimit(config) == 0) {
+        } else if (FreeSlots.moveLimit(config, pool) == 0) {
             return BalanceState.NO_SLOTS;
         } else if (movableShare(nowMs) == 0) {
             return BalanceState.NO_MOVERS;
         } else if (waitsForRecovery(pool, nowMs)) {
             return BalanceState.WAITS_FOR_RECOVERY;
-        } else if (imbalance.fullestPpm() <= config.value(Setting.HIGH_WATER_PPM)
+        } else if (imbalance.fullestPpm() <= config.value(Setting.HIGH_WATER_PPM, pool)
                 && reports.hasWaitingMoves(pool, tier, nowMs)) {
             return BalanceState.WAITS_FOR_SPREAD;
-        } else if (imbalance.fullestPpm() <= config.value(Setting.HIGH_WATER_PPM)
+        } else if (imbalance.fullestPpm() <= config.value(Setting.HIGH_WATER_PPM, pool)
                 && reports.hasWaitingLocality(pool, tier, nowMs)
                 && locality(pool, tier, nowMs) == BalanceState.RUNNING) {
             return BalanceState.WAITS_FOR_LOCALITY;
@@ -107,15 +107,15 @@ public final class BalanceRules {
     }
 
     /**
-     * Returns {@link BalanceState#RUNNING} if moves that spread extents over more failure domains are allowed now, or
+     * Returns {@link BalanceState#RUNNING} if moves that spread extents over more failure domains are allowed in the pool now, or
      * else the reason. Such moves ignore the balance time window.
      */
-    public BalanceState spreadRepair(final long nowMs) {
+    public BalanceState spreadRepair(final int pool, final long nowMs) {
         if (steering.is(Field.IS_PAUSED)) {
             return BalanceState.PAUSED;
         } else if (cluster.reportsOwed() > 0) {
             return BalanceState.REPORTS_OWED;
-        } else if (FreeSlots.moveLimit(config) == 0) {
+        } else if (FreeSlots.moveLimit(config, pool) == 0) {
             return BalanceState.NO_SLOTS;
         }
         return isTopologyStable(nowMs) ? BalanceState.RUNNING : BalanceState.TOPOLOGY_CHANGING;
@@ -126,7 +126,7 @@ public final class BalanceRules {
      * is attached, or else the reason.
      */
     public BalanceState locality(final int pool, final int tier, final long nowMs) {
-        final BalanceState forSpread = spreadRepair(nowMs);
+        final BalanceState forSpread = spreadRepair(pool, nowMs);
         if (pools.step(pool, PoolTable.Mode.migrate(tier)) >= MigrateStrategy.HIGH.value()) {
             return BalanceState.TOO_FULL;
         } else if (forSpread != BalanceState.RUNNING) {

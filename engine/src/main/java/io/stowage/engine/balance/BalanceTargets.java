@@ -131,7 +131,7 @@ public final class BalanceTargets {
         isAnyBoundBroken = false;
         collect();
         final long capacity = sum(sharingCapacity, start, end);
-        highestLevel = (double) config.value(Setting.HIGH_WATER_PPM) / ChunkLoads.WHOLE_PPM;
+        highestLevel = (double) config.value(Setting.HIGH_WATER_PPM, pool) / ChunkLoads.WHOLE_PPM;
         if (capacity > 0) {
             final double mean = (double) (total - sum(leftOutLoad, start, end)) / capacity;
             // Above the high-water mark placement gives up spread, and so must a drain.

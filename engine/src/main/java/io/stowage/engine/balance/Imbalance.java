@@ -37,6 +37,7 @@ public final class Imbalance {
     private long inFlightBytes;
     private long largestDeficit;
     private long held;
+    private int pool;
     private long segments;
     private int takingPart;
     private int bound;
@@ -73,6 +74,7 @@ public final class Imbalance {
     /** Recomputes how far the chunks' loads are from {@code targets}, which must already be computed. */
     public void measure(final BalanceTargets targets) {
         surplus = usableSurplus = usableDeficit = evacuationBytes = inFlightBytes = largestDeficit = held = 0;
+        pool = targets.pool();
         segments = targets.inputs().segments();
         fullestPpm = fullestAfterPpm = deviationPpm = 0;
         emptiestPpm = emptiestAfterPpm = Integer.MAX_VALUE;
@@ -101,7 +103,7 @@ public final class Imbalance {
         // The bounds may be too tight: the amount of data per width is unknown, as is the spread of data placed above
         // the high-water mark.
         final boolean mayImprove = bound > 0
-                && (highestLevelPpm > config.value(Setting.HIGH_WATER_PPM)
+                && (highestLevelPpm > config.value(Setting.HIGH_WATER_PPM, pool)
                         ? gapPpm > startPpm
                         : (Long.bitCount(targets.widths()) > 1 || targets.isAnyBoundBroken()) && gapPpm > 2 * startPpm);
         needsSearch = maySearch
@@ -173,7 +175,7 @@ public final class Imbalance {
             // again.
             final boolean isOverfilled = hasJustDrained
                     && over > 0
-                    && targets.load(position) > ConfigTable.share(capacity, config.value(Setting.HIGH_WATER_PPM));
+                    && targets.load(position) > ConfigTable.share(capacity, config.value(Setting.HIGH_WATER_PPM, pool));
             final long startBytes = ConfigTable.share(capacity, config.value(Setting.BALANCE_START_PPM));
             final boolean isFar = deviation >= startBytes || isOverfilled;
             final boolean mayVary = targets.hasThinData() && deviation < 2 * startBytes;
@@ -316,7 +318,7 @@ public final class Imbalance {
      * rebuilds finish. Returns 0 if the limit on concurrent moves is 0.
      */
     public long rounds() {
-        final int share = FreeSlots.moveLimit(config);
+        final int share = FreeSlots.moveLimit(config, pool);
         return share == 0 ? 0 : Math.ceilDiv(Math.ceilDiv(busiestChunkBytes(), segmentBytes()), share);
     }
 

@@ -126,9 +126,9 @@ public final class MoveAccounting {
         }
     }
 
-    /** Returns whether moves that spread extents over more failure domains are allowed now. */
-    public boolean allowsSpreadRepair(final long nowMs) {
-        return rules.spreadRepair(nowMs) == BalanceState.RUNNING;
+    /** Returns whether moves that spread extents over more failure domains are allowed in the chunk's pool now. */
+    public boolean allowsSpreadRepair(final int chunk, final long nowMs) {
+        return rules.spreadRepair(chunks.pool(chunk), nowMs) == BalanceState.RUNNING;
     }
 
     /** Returns whether replicas may now move off the chunk to the node where their volume is attached. */

@@ -80,7 +80,8 @@ public final class PoolModes {
         final long loadPpm = loads.loadPpm(pool, tier);
         if (loads.capacity(pool, tier) == 0) {
             return MigrateStrategy.NOT_ALLOWED.value();
-        } else if (reaches(loadPpm, config.value(Setting.HIGH_WATER_PPM), MigrateStrategy.VERY_HIGH.value(), step)) {
+        } else if (reaches(
+                loadPpm, config.value(Setting.HIGH_WATER_PPM, pool), MigrateStrategy.VERY_HIGH.value(), step)) {
             return MigrateStrategy.VERY_HIGH.value();
         } else if (reaches(loadPpm, LocalChunks.keptPpm(config), MigrateStrategy.HIGH.value(), step)) {
             return MigrateStrategy.HIGH.value();

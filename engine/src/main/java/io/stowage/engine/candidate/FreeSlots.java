@@ -35,7 +35,8 @@ public final class FreeSlots {
      * Returns how many more segment copies the chunk may run at once, whether or not it is eligible. Never negative.
      */
     public int of(final int chunk) {
-        return Math.max(0, (int) config.value(Setting.REPOSITION_LIMIT_PER_CHUNK) - chunks.slots(chunk));
+        return Math.max(
+                0, (int) config.value(Setting.REPOSITION_LIMIT_PER_CHUNK, chunks.pool(chunk)) - chunks.slots(chunk));
     }
 
     /**
@@ -43,7 +44,7 @@ public final class FreeSlots {
      * chunks that are busy rebuilding.
      */
     public int forMoves(final int chunk) {
-        return Math.max(0, moveLimit(config) - chunks.slots(chunk));
+        return Math.max(0, moveLimit(config, chunks.pool(chunk)) - chunks.slots(chunk));
     }
 
     /** Returns whether the chunk has a slot for another incoming move, and its node is at no limit. */
@@ -60,10 +61,11 @@ public final class FreeSlots {
         return nodeLimits.reached(chunks.node(chunk), CopyDirection.IN) == CopyLimit.NONE;
     }
 
-    /** Returns the maximum number of concurrent segment moves on one chunk. */
-    public static int moveLimit(final ConfigTable config) {
-        return (int)
-                Math.min(config.value(Setting.MOVE_SLOTS_PER_CHUNK), config.value(Setting.REPOSITION_LIMIT_PER_CHUNK));
+    /** Returns the maximum number of concurrent segment moves on one chunk of a pool. */
+    public static int moveLimit(final ConfigTable config, final int pool) {
+        return (int) Math.min(
+                config.value(Setting.MOVE_SLOTS_PER_CHUNK, pool),
+                config.value(Setting.REPOSITION_LIMIT_PER_CHUNK, pool));
     }
 
     /**

@@ -298,7 +298,7 @@ public final class HeadroomMeasure {
 
     /** Finds, in one pass, the non-empty domain whose loss would leave the most data impossible to rebuild. */
     private void findWorst(final int pool) {
-        worst.clear(RebuildHeadroom.Level.of(config.value(Setting.REBUILD_HEADROOM)));
+        worst.clear(RebuildHeadroom.Level.of(config.value(Setting.REBUILD_HEADROOM, pool)));
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
         final long fitting = fitting(pool);
         final boolean isOnEveryHost = cluster.level() >= FeatureLevel.V0_4 && hosts(pool, nodesApart) <= widest;

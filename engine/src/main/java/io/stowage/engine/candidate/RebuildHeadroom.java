@@ -80,7 +80,6 @@ public final class RebuildHeadroom implements NewDataLimit {
     private final long[] limitedWidths;
     private final long[] limitOfWidth;
     private final long[] hostSizes;
-    private Level level = Level.NONE;
 
     RebuildHeadroom(final Tables tables, final TopologyOrder order, final PoolFill fill) {
         final int pools = order.pools();
@@ -101,7 +100,6 @@ public final class RebuildHeadroom implements NewDataLimit {
 
     /** Resets all totals and cached limits, before each chunk is added again with {@link #changed}. */
     void clear() {
-        level = Level.of(config.value(Setting.REBUILD_HEADROOM));
         Arrays.fill(uncounted, 0);
         Arrays.fill(uncountedInPool, 0);
         Arrays.fill(limitedWidths, 0);
@@ -154,7 +152,7 @@ public final class RebuildHeadroom implements NewDataLimit {
 
     @Override
     public long left(final int pool, final int tier, final int width) {
-        if (level == Level.NONE) {
+        if (level(pool) == Level.NONE) {
             return Long.MAX_VALUE;
         }
         final int sum = poolTierIndex(pool, tier);
@@ -172,7 +170,7 @@ public final class RebuildHeadroom implements NewDataLimit {
      * {@link Long#MAX_VALUE} if no space is kept.
      */
     long effectiveSize(final int pool, final int tier, final int width) {
-        if (level == Level.NONE) {
+        if (level(pool) == Level.NONE) {
             return Long.MAX_VALUE;
         }
         // The limit was rounded down.
@@ -199,18 +197,22 @@ public final class RebuildHeadroom implements NewDataLimit {
 
     private long find(final int pool, final int tier, final int width) {
         final boolean nodesApart = nodesApart(config);
-        final long withoutWorst = usable.find(pool, tier, level, nodesApart, width);
+        final long withoutWorst = usable.find(pool, tier, level(pool), nodesApart, width);
         final long all = usable.find(pool, tier, Level.NONE, nodesApart, width);
         final long minimalPoolLimit = minimalPoolLimit(pool, tier, nodesApart, width, withoutWorst);
         return Math.max(
                 ConfigTable.share(
                         Math.max(withoutWorst, minimalPoolLimit), MILLION - config.value(Setting.HEADROOM_PROTECT_PPM)),
-                ConfigTable.share(all, MILLION - capPpm()));
+                ConfigTable.share(all, MILLION - capPpm(pool)));
     }
 
-    private long capPpm() {
-        final long configured = config.value(Setting.REBUILD_HEADROOM_MAX_PPM);
-        return configured != 0 ? configured : level == Level.CHUNK ? DEFAULT_CHUNK_CAP_PPM : MILLION;
+    private Level level(final int pool) {
+        return Level.of(config.value(Setting.REBUILD_HEADROOM, pool));
+    }
+
+    private long capPpm(final int pool) {
+        final long configured = config.value(Setting.REBUILD_HEADROOM_MAX_PPM, pool);
+        return configured != 0 ? configured : level(pool) == Level.CHUNK ? DEFAULT_CHUNK_CAP_PPM : MILLION;
     }
 
     /**
@@ -224,6 +226,7 @@ public final class RebuildHeadroom implements NewDataLimit {
     private long minimalPoolLimit(
             final int pool, final int tier, final boolean nodesApart, final int width, final long found) {
         final long others = sumOfLargest(pool, tier, nodesApart, width - 1, RowTable.NONE, RowTable.NONE);
+        final Level level = level(pool);
         long most = found;
         int end;
         for (int start = order.poolStart(pool); start < order.poolEnd(pool); start = end) {

@@ -27,6 +27,7 @@ import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.ShortfallTable;
+import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.UnexplainedSegments;
 import io.stowage.engine.state.UnexplainedTable;
@@ -43,6 +44,7 @@ public final class ChunkCommands {
     private final PoolTable pools;
     private final ChunkTable chunks;
     private final SafetyVersion safety;
+    private final SpaceLimits limits;
     private final DiskTable disks;
     private final ExtentManagerTable ems;
     private final UnexplainedTable marks;
@@ -82,6 +84,7 @@ public final class ChunkCommands {
         pools = tables.pools;
         chunks = tables.chunks;
         safety = tables.safety;
+        limits = tables.limits;
         disks = tables.disks;
         ems = tables.ems;
         marks = tables.unexplained;
@@ -246,6 +249,7 @@ public final class ChunkCommands {
             pools.addChunks(chunks.pool(chunk), -1);
             pools.addChunks(pool, 1);
             chunks.pool(chunk, pool);
+            limits.poolChanged(chunk);
             safety.outdateAll();
             candidates.invalidate();
             replies.send(command, ResultCode.OK);

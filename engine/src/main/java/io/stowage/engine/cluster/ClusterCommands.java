@@ -7,33 +7,36 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
+import io.stowage.codecs.SetPoolConfigDecoder;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
-import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
+import io.stowage.engine.state.PoolConfigTable;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.UnknownLevelException;
+import io.stowage.engine.table.RowTable;
+import org.jspecify.annotations.Nullable;
 
-/** Handles cluster-wide commands: initialization, feature level, licence and settings. */
+/** Handles cluster-wide commands: initialization, feature level, licence, settings and their overrides. */
 public final class ClusterCommands {
     private final Tables tables;
     private final ClusterTable cluster;
     private final ConfigTable config;
     private final SafetyVersion safety;
-    private final ChunkTable chunks;
     private final SpaceLimits limits;
     private final CandidateIndex candidates;
     private final Replies replies;
     private final ClusterStartDecoder clusterStart = new ClusterStartDecoder();
     private final SetLicenceDecoder setLicence = new SetLicenceDecoder();
     private final SetConfigDecoder setConfig = new SetConfigDecoder();
+    private final SetPoolConfigDecoder setPoolConfig = new SetPoolConfigDecoder();
     private final RaiseLevelDecoder raiseLevel = new RaiseLevelDecoder();
     private final RaiseChunkIdsDecoder raiseChunkIds = new RaiseChunkIdsDecoder();
 
@@ -42,7 +45,6 @@ public final class ClusterCommands {
         cluster = tables.cluster;
         config = tables.config;
         safety = tables.safety;
-        chunks = tables.chunks;
         limits = tables.limits;
         this.candidates = candidates;
         this.replies = replies;
@@ -106,23 +108,66 @@ public final class ClusterCommands {
     public void setConfig(final CommandContext command) {
         setConfig.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final long value = setConfig.value();
-        final Setting setting = Setting.ofCode(setConfig.keyRaw());
-        if (setting == null || !setting.isKnownAt(cluster.level())) {
-            replies.send(command, ResultCode.MALFORMED, Reason.UNKNOWN_KEY, 0, setConfig.keyRaw());
-        } else if (value < setting.minimum()) {
-            replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, setting.minimum(), value);
-        } else if (value > setting.maximum()) {
-            replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, setting.maximum(), value);
-        } else {
+        final Setting setting = findSetting(command, setConfig.keyRaw());
+        if (setting != null && isInRange(command, setting, value)) {
             if (setting == Setting.MIN_SPREAD && config.value(setting) == 0) {
                 safety.allowSharedNodes();
             }
-            config.value(setting, value);
-            if (SpaceLimits.dependOn(setting)) {
-                limits.rebuild(chunks);
-            }
-            candidates.invalidate();
+            final boolean isChanged = value != config.value(setting);
+            config.set(setting, value);
+            follow(setting, isChanged);
             replies.send(command, ResultCode.OK);
         }
+    }
+
+    /** Sets or removes a pool's override of a setting. An override that equals the cluster's value is kept. */
+    public void setPoolConfig(final CommandContext command) {
+        setPoolConfig.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        final Setting setting = findSetting(command, setPoolConfig.keyRaw());
+        if (setting == null) {
+            return;
+        }
+        final int pool = tables.pools.findById((int) setPoolConfig.pool());
+        final boolean isReset = CommandContext.isTrue(setPoolConfig.reset());
+        if (!setting.isPerPool()) {
+            replies.send(command, ResultCode.MALFORMED, Reason.CLUSTER_WIDE_SETTING, 0, setPoolConfig.keyRaw());
+        } else if (pool == RowTable.NONE) {
+            replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_POOL, 0, setPoolConfig.pool());
+        } else if (isReset || isInRange(command, setting, setPoolConfig.value())) {
+            final long before = config.value(setting, pool);
+            tables.poolConfig.set(pool, setting, isReset ? PoolConfigTable.NO_OVERRIDE : setPoolConfig.value());
+            follow(setting, before != config.value(setting, pool));
+            replies.send(command, ResultCode.OK);
+        }
+    }
+
+    /** Returns the setting with this code, or refuses the command and returns null. */
+    private @Nullable Setting findSetting(final CommandContext command, final int code) {
+        final Setting setting = Setting.ofCode(code);
+        if (setting == null || !setting.isKnownAt(cluster.level())) {
+            replies.send(command, ResultCode.MALFORMED, Reason.UNKNOWN_KEY, 0, code);
+            return null;
+        }
+        return setting;
+    }
+
+    /** Returns whether the setting can have this value, and refuses the command if not. */
+    private boolean isInRange(final CommandContext command, final Setting setting, final long value) {
+        final long nearest = Math.clamp(value, setting.minimum(), setting.maximum());
+        if (nearest != value) {
+            replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, nearest, value);
+        }
+        return nearest == value;
+    }
+
+    /** Updates what is derived from a setting that was just written. */
+    private void follow(final Setting setting, final boolean isChanged) {
+        if (SpaceLimits.dependOn(setting)) {
+            limits.rebuild();
+        }
+        if (setting == Setting.SURVIVE_LOSS_OF && isChanged) {
+            safety.outdateAll();
+        }
+        candidates.invalidate();
     }
 }

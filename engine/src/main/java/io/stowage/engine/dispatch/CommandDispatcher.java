@@ -54,6 +54,7 @@ import io.stowage.codecs.SessionClosedDecoder;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
+import io.stowage.codecs.SetPoolConfigDecoder;
 import io.stowage.codecs.SpaceDeltaDecoder;
 import io.stowage.codecs.StartAfreshDecoder;
 import io.stowage.codecs.TickDecoder;
@@ -509,6 +510,7 @@ public final class CommandDispatcher {
             case CheckTableDecoder.TEMPLATE_ID -> tableCommands.check(command);
             case AcceptTableDecoder.TEMPLATE_ID -> tableCommands.accept(command);
             case AcceptLossDecoder.TEMPLATE_ID -> tableCommands.acceptLoss(command);
+            case SetPoolConfigDecoder.TEMPLATE_ID -> clusterCommands.setPoolConfig(command);
             case ReportFindingsDecoder.TEMPLATE_ID -> findingCommands.report(command);
             default -> onBalanceCommand(command, templateId);
         }

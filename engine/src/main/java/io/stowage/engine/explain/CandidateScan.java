@@ -136,7 +136,7 @@ final class CandidateScan {
      */
     Explanation.Slots slots(final List<Integer> sourceIds) {
         return new Explanation.Slots(
-                slotLimit(),
+                slotLimit(alive(sourceIds).map(chunks::pool).findFirst().orElse(RowTable.NONE)),
                 Explanation.Slots.NOT_ASKED,
                 Explanation.Slots.NOT_ASKED,
                 alive(sourceIds)
@@ -166,7 +166,7 @@ final class CandidateScan {
         CopyLimit heldBackBy = CopyLimit.NONE;
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             if (chunks.isUsed(chunk)
-                    && chunks.slots(chunk) < slotLimit()
+                    && chunks.slots(chunk) < slotLimit(pool)
                     && stoppedBy(chunk, pool, spaceClass, bytes, protects) == ChunkFilter.NONE) {
                 final int node = chunks.node(chunk);
                 final CopyLimit limit = nodeLimit(chunk, CopyDirection.IN);
@@ -179,7 +179,7 @@ final class CandidateScan {
             }
         }
         return new Explanation.Slots(
-                slotLimit(), free, reachable, slots(sourceIds).sources(), heldBackBy);
+                slotLimit(pool), free, reachable, slots(sourceIds).sources(), heldBackBy);
     }
 
     /** Returns the limit of the chunk's node that refuses the least urgent copies at this moment. */
@@ -187,8 +187,8 @@ final class CandidateScan {
         return nodeLimits.refusing(chunks.node(chunk), direction, 0);
     }
 
-    private int slotLimit() {
-        return (int) config.value(Setting.REPOSITION_LIMIT_PER_CHUNK);
+    private int slotLimit(final int pool) {
+        return (int) config.value(Setting.REPOSITION_LIMIT_PER_CHUNK, pool);
     }
 
     private Stream<Integer> alive(final List<Integer> ids) {

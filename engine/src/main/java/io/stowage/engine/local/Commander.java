@@ -25,6 +25,7 @@ import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SetConfigEncoder;
+import io.stowage.codecs.SetPoolConfigEncoder;
 import io.stowage.codecs.SpaceQueryEncoder;
 import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.wire.Blank;
@@ -222,6 +223,25 @@ public abstract class Commander {
     public final ResultCode configure(final Sender sender, final ConfigKey key, final long value) {
         return submit(
                 begin(new SetConfigEncoder(), sender).value(value).key(key).encodedLength());
+    }
+
+    /** Gives the pool with this ID its own value of a setting. */
+    public final ResultCode configure(final Sender sender, final int pool, final ConfigKey key, final long value) {
+        return submit(begin(new SetPoolConfigEncoder(), sender)
+                .value(value)
+                .pool(pool)
+                .key(key)
+                .reset(BooleanType.FALSE)
+                .encodedLength());
+    }
+
+    /** Removes the override of a setting from the pool with this ID. */
+    public final ResultCode resetOverride(final Sender sender, final int pool, final ConfigKey key) {
+        return submit(begin(new SetPoolConfigEncoder(), sender)
+                .pool(pool)
+                .key(key)
+                .reset(BooleanType.TRUE)
+                .encodedLength());
     }
 
     /** Registers a node; the brick may be empty. */

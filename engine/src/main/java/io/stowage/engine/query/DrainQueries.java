@@ -137,7 +137,7 @@ final class DrainQueries {
                 imbalance.measure(targets);
                 headroom.measure(pool, tier, leaves);
                 evaluate(query.timestampMs());
-                encodeProgress(rows.next(), tier, query.timestampMs() - cluster.pausedMs());
+                encodeProgress(rows.next(), pool, tier, query.timestampMs() - cluster.pausedMs());
                 reported.sum(pool, tier, query.timestampMs());
                 encodeAfterwards(rows, pool, tier);
                 left--;
@@ -205,7 +205,8 @@ final class DrainQueries {
         }
     }
 
-    private void encodeProgress(final DrainReplyEncoder.RowsEncoder row, final int tier, final long activeMs) {
+    private void encodeProgress(
+            final DrainReplyEncoder.RowsEncoder row, final int pool, final int tier, final long activeMs) {
         long leftBytes = 0;
         long startBytes = 0;
         long storedBytes = 0;
@@ -231,9 +232,9 @@ final class DrainQueries {
             }
         }
         time.estimate(leftBytes, startBytes - leftBytes, runningMs, imbalance.rounds(), TimeLeft.REPORT_MS);
-        if (cluster.level() >= FeatureLevel.V0_6 && FreeSlots.moveLimit(config) > 0) {
+        if (cluster.level() >= FeatureLevel.V0_6 && FreeSlots.moveLimit(config, pool) > 0) {
             // A manager may read each replica from the draining chunk, whose slots then limit the drain.
-            time.allowFor(Math.ceilDiv(mostSegments, FreeSlots.moveLimit(config)));
+            time.allowFor(Math.ceilDiv(mostSegments, FreeSlots.moveLimit(config, pool)));
         }
         row.leftBytes(leftBytes)
                 .startBytes(startBytes)

@@ -151,6 +151,7 @@ final class HeadroomQueries {
                 .widest((short) headroom.widest())
                 .widths(widths.inUse(pool, tier));
         thin.encode(row, pool, tier, headroom);
+        row.poolConfigured(FailureDomain.get((short) config.value(Setting.REBUILD_HEADROOM, pool)));
         pools.copyName(
                 pool,
                 replies.buffer(),

@@ -15,6 +15,7 @@ import io.stowage.codecs.MemberStatusQueryDecoder;
 import io.stowage.codecs.MemberStatusReplyEncoder;
 import io.stowage.codecs.NodesQueryDecoder;
 import io.stowage.codecs.PlacementCheckQueryDecoder;
+import io.stowage.codecs.PoolConfigQueryDecoder;
 import io.stowage.codecs.PoolsQueryDecoder;
 import io.stowage.codecs.PrefetchQueryDecoder;
 import io.stowage.codecs.Reason;
@@ -67,6 +68,7 @@ public final class QueryDispatcher {
     private final MemberListQueries memberListQueries;
     private final FaultQueries faultQueries;
     private final PrefetchQueries prefetchQueries;
+    private final PoolConfigQueries poolConfigQueries;
 
     public QueryDispatcher(final Tables tables, final Replies replies, final CandidateIndex candidates) {
         cluster = tables.cluster;
@@ -87,6 +89,7 @@ public final class QueryDispatcher {
         stopLockQueries = new StopLockQueries(tables, replies);
         leaseOwnerQueries = new LeaseOwnerQueries(tables, replies);
         memberListQueries = new MemberListQueries(replies, tables.members);
+        poolConfigQueries = new PoolConfigQueries(tables, replies);
         faultQueries = new FaultQueries(tables, replies);
         prefetchQueries = new PrefetchQueries(tables, replies, candidates);
     }
@@ -145,6 +148,7 @@ public final class QueryDispatcher {
             case StatusQueryDecoder.TEMPLATE_ID -> clusterQueries.status(query, commandCount);
             case StateHashQueryDecoder.TEMPLATE_ID -> clusterQueries.stateHash(query);
             case ConfigQueryDecoder.TEMPLATE_ID -> clusterQueries.config(query);
+            case PoolConfigQueryDecoder.TEMPLATE_ID -> poolConfigQueries.overrides(query);
             case TopologyQueryDecoder.TEMPLATE_ID -> topologyQueries.topology(query);
             case LicenceQueryDecoder.TEMPLATE_ID -> clusterQueries.licence(query);
             case RevocationsQueryDecoder.TEMPLATE_ID -> accessQueries.revocations(query);

@@ -121,13 +121,13 @@ final class RebuildLimits {
     }
 
     private void countSlots() {
-        final long slotsPerChunk = config.value(Setting.REPOSITION_LIMIT_PER_CHUNK);
         Arrays.fill(spareSlots, 0);
         allSpareSlots = 0;
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             if (chunks.isUsed(chunk) && chunks.health(chunk) == Health.HEALTHY.value()) {
-                final long spare = slotsPerChunk - 2L * chunks.slots(chunk);
-                spareSlots[chunks.pool(chunk)] += spare;
+                final int pool = chunks.pool(chunk);
+                final long spare = config.value(Setting.REPOSITION_LIMIT_PER_CHUNK, pool) - 2L * chunks.slots(chunk);
+                spareSlots[pool] += spare;
                 allSpareSlots += spare;
             }
         }

@@ -161,7 +161,7 @@ final class SpreadQueries {
                 .rebuilds(sums.get(Count.REBUILDS))
                 .tier(Tier.get((short) tier))
                 .known(isUnreported[poolTier] ? BooleanType.FALSE : BooleanType.TRUE)
-                .repair(stateOf(Count.MOVES_WAITING, Count.MOVES_REFUSED, rules.spreadRepair(nowMs)))
+                .repair(stateOf(Count.MOVES_WAITING, Count.MOVES_REFUSED, rules.spreadRepair(pool, nowMs)))
                 .local(sums.get(Count.LOCAL))
                 .remote(sums.get(Count.REMOTE))
                 .localityWaiting(sums.get(Count.LOCALITY_WAITING))

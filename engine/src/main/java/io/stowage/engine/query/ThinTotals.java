@@ -89,7 +89,7 @@ final class ThinTotals {
         if (!holdsThinData(pool, tier)) {
             return;
         }
-        clear(order.poolStart(pool), order.poolEnd(pool));
+        clear(pool);
         sum(pool, tier);
         width = Math.min(Math.max(1, headroom.widest()), hosts);
         final long newBytes = fittingBytes(thinSegments);
@@ -117,10 +117,12 @@ final class ThinTotals {
         return false;
     }
 
-    private void clear(final int start, final int end) {
+    private void clear(final int pool) {
+        final int start = order.poolStart(pool);
+        final int end = order.poolEnd(pool);
         thick.clear(ChunkLoads.WHOLE_PPM - config.value(Setting.HEADROOM_NEW_PPM), end - start);
-        watermark.clear(Math.min(thick.ppm, config.value(Setting.THIN_WATERMARK_PPM)), end - start);
-        oversubscription.clear(config.value(Setting.OVERSUBSCRIPTION_PPM), end - start);
+        watermark.clear(Math.min(thick.ppm, config.value(Setting.THIN_WATERMARK_PPM, pool)), end - start);
+        oversubscription.clear(config.value(Setting.OVERSUBSCRIPTION_PPM, pool), end - start);
         Arrays.fill(thinSegments, 0, end - start, 0);
         Arrays.fill(hostAt, start, end, RowTable.NONE);
         hosts = 0;

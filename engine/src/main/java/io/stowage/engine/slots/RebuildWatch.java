@@ -182,11 +182,11 @@ public final class RebuildWatch {
      * empty slots, and would overstate the rate.
      */
     private void measureGrants(final Observed seen, final long nowMs) {
-        final long slotsPerChunk = config.value(Setting.REPOSITION_LIMIT_PER_CHUNK);
+        final long slotsFingerprint = config.fingerprint(Setting.REPOSITION_LIMIT_PER_CHUNK);
         final long capBytesPerSecond = nodeLimits.capBytesPerSecond();
         final boolean isSameSettings =
-                slotsPerChunk == seen.slotsPerChunk && capBytesPerSecond == seen.capBytesPerSecond;
-        seen.slotsPerChunk = slotsPerChunk;
+                slotsFingerprint == seen.slotsFingerprint && capBytesPerSecond == seen.capBytesPerSecond;
+        seen.slotsFingerprint = slotsFingerprint;
         seen.capBytesPerSecond = capBytesPerSecond;
         if (!isSameSettings || !isRecent(seen.slotRefusedAtMs, nowMs)) {
             seen.grantsSinceMs = NEVER;

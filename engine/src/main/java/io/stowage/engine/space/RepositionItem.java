@@ -302,7 +302,7 @@ public final class RepositionItem extends ReservationItem {
         } else if (purpose == MovePurpose.BALANCE && staysLocal()) {
             refuseMove(Reason.REPLICA_IS_LOCAL);
             moves.onDestinationSearch(replace, SpaceClass.tier(spaceClass), false);
-        } else if (goal == MoveGoal.SPREAD && !moves.allowsSpreadRepair(timestampMs)) {
+        } else if (goal == MoveGoal.SPREAD && !moves.allowsSpreadRepair(replace, timestampMs)) {
             refuseMove(Reason.SPREAD_REPAIR_SUSPENDED);
         } else if (goal == MoveGoal.LOCALITY
                 && !moves.allowsLocalityMoves(replace, SpaceClass.tier(spaceClass), timestampMs)) {

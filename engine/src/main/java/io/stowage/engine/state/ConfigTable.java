@@ -8,9 +8,12 @@ public final class ConfigTable extends RowTable {
     private static final int STRIDE = Long.BYTES;
     private static final Setting[] SETTINGS = Setting.values();
 
+    private final PoolConfigTable overrides;
+
     /** Allocates the table with the defaults of feature level 1. */
-    public ConfigTable(final TableMemory memory) {
+    public ConfigTable(final TableMemory memory, final PoolConfigTable overrides) {
         super(memory, "config", STRIDE, SETTINGS.length);
+        this.overrides = overrides;
         level(FeatureLevel.V0_1);
     }
 
@@ -26,12 +29,32 @@ public final class ConfigTable extends RowTable {
         }
     }
 
-    /** Returns a setting's current value. */
+    /** Returns the cluster's value of a setting. A decision about a pool needs {@link #value(Setting, int)}. */
     public long value(final Setting setting) {
         return buffer.getLong(offset(setting.ordinal()));
     }
 
-    public void value(final Setting setting, final long value) {
+    /**
+     * Returns the value that applies to a pool: its override, or else the cluster's value.
+     *
+     * @param pool the pool's row; {@link #NONE} gives the cluster's value.
+     */
+    public long value(final Setting setting, final int pool) {
+        final long override = overrides.get(pool, setting);
+        return override == PoolConfigTable.NO_OVERRIDE ? value(setting) : override;
+    }
+
+    /** Returns a number that changes with the cluster's value of a setting, and with any pool's. */
+    public long fingerprint(final Setting setting) {
+        long fingerprint = value(setting);
+        for (int pool = 0; pool < overrides.highWater(); pool++) {
+            fingerprint = 31 * fingerprint + value(setting, pool);
+        }
+        return fingerprint;
+    }
+
+    /** Changes the cluster's value of a setting. */
+    public void set(final Setting setting, final long value) {
         buffer.putLong(offset(setting.ordinal()), value);
     }
 

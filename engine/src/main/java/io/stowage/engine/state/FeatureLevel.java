@@ -13,6 +13,7 @@ import io.stowage.codecs.ReportFindingsDecoder;
 import io.stowage.codecs.ReportSpreadDecoder;
 import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.SetPoolConfigDecoder;
 
 /**
  * Defines the feature levels, which version the engine's decision rules and storage formats. Replaying a log repeats
@@ -136,6 +137,7 @@ public final class FeatureLevel {
      *   <li>A daemon that registers in the operator's role, as it may over HTTPS, also claims its chunk.
      *   <li>A chunk's unmeasured new thin bytes are capped at its nominal thin bytes plus one extent.
      *   <li>The copies of each node are limited by its link's speed, and by the operator's cap.
+     *   <li>A pool can override some cluster settings.
      * </ul>
      */
     public static final int V0_8 = 8;
@@ -191,6 +193,7 @@ public final class FeatureLevel {
             case CheckTableDecoder.TEMPLATE_ID, ReportFindingsDecoder.TEMPLATE_ID, AcceptTableDecoder.TEMPLATE_ID ->
                 V0_6;
             case AcceptLossDecoder.TEMPLATE_ID -> V0_7;
+            case SetPoolConfigDecoder.TEMPLATE_ID -> V0_8;
             default -> V0_1;
         };
     }

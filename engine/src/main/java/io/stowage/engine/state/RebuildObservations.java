@@ -46,7 +46,7 @@ public final class RebuildObservations {
         public long grantsSinceMs;
 
         /** The limits of the server under which the grants were counted. */
-        public long slotsPerChunk;
+        public long slotsFingerprint;
 
         public long capBytesPerSecond;
 

@@ -1,8 +1,10 @@
 package io.stowage.engine.state;
 
 import io.stowage.codecs.ConfigKey;
+import java.util.Arrays;
+import java.util.List;
 
-/** The cluster-wide settings, which are changed through the log, with their keys, defaults and ranges. */
+/** The cluster settings, which are changed through the log, with their keys, defaults and ranges. */
 public enum Setting {
     /** Size of an extent, bytes. */
     EXTENT_BYTES(ConfigKey.EXTENT_BYTES, 256L << 20, 1L << 20, 1L << 40),
@@ -110,7 +112,20 @@ public enum Setting {
     /** The failure domain whose loss new data must survive, as a {@code SurvivalRule}. */
     SURVIVE_LOSS_OF(ConfigKey.SURVIVE_LOSS_OF, 0, 0, 4, FeatureLevel.V0_8);
 
+    /** The settings that a pool can override. Their order is that of a row of {@link PoolConfigTable}. */
+    public static final List<Setting> PER_POOL = List.of(
+            THIN_WATERMARK_PPM,
+            OVERSUBSCRIPTION_PPM,
+            REPOSITION_LIMIT_PER_CHUNK,
+            HIGH_WATER_PPM,
+            REBUILD_HEADROOM,
+            REBUILD_HEADROOM_MAX_PPM,
+            MOVE_SLOTS_PER_CHUNK,
+            SURVIVE_LOSS_OF);
+
     private static final Setting[] BY_CODE = byCode();
+    private static final int[] PER_POOL_INDEXES =
+            Arrays.stream(values()).mapToInt(PER_POOL::indexOf).toArray();
 
     private final ConfigKey key;
     private final long defaultValue;
@@ -138,6 +153,16 @@ public enum Setting {
     /** Returns whether the setting exists at a feature level. */
     public boolean isKnownAt(final int level) {
         return since <= level;
+    }
+
+    /** Returns whether a pool can override the setting. */
+    public boolean isPerPool() {
+        return perPoolIndex() >= 0;
+    }
+
+    /** Returns the setting's index in {@link #PER_POOL}, or -1. */
+    int perPoolIndex() {
+        return PER_POOL_INDEXES[ordinal()];
     }
 
     /** Returns the setting's key in the message schema. */

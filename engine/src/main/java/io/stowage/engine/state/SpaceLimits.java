@@ -34,20 +34,23 @@ public final class SpaceLimits {
     private static final int STRIDE = TableMemory.CACHE_LINE_LENGTH;
 
     private final ConfigTable config;
+    private final ChunkTable chunks;
     private final ChunkSpaceTable space;
     private final TableBuffer buffer;
 
     /** The buffer is zero from this offset on. */
     private int writtenEnd;
 
-    public SpaceLimits(final TableMemory memory, final ConfigTable config, final ChunkSpaceTable space) {
+    public SpaceLimits(
+            final TableMemory memory, final ConfigTable config, final ChunkTable chunks, final ChunkSpaceTable space) {
         this.config = config;
+        this.chunks = chunks;
         this.space = space;
         buffer = memory.allocate((long) STRIDE * SpaceClass.TIERS * space.capacity());
     }
 
     /** Recomputes every chunk's cached space limits after a setting has changed or a snapshot was loaded. */
-    public void rebuild(final ChunkTable chunks) {
+    public void rebuild() {
         buffer.setMemory(0, writtenEnd, (byte) 0);
         for (int chunk = 0; chunk < chunks.highWater(); chunk++) {
             for (int tier = 0; chunks.isUsed(chunk) && tier < SpaceClass.TIERS; tier++) {
@@ -56,17 +59,25 @@ public final class SpaceLimits {
         }
     }
 
-    /** Recomputes the cached space limits of a chunk's tier from its capacity and the settings. */
+    /** Recomputes a chunk's cached space limits after it has moved to another pool. */
+    public void poolChanged(final int chunk) {
+        for (int tier = 0; tier < SpaceClass.TIERS; tier++) {
+            capacityChanged(chunk, tier);
+        }
+    }
+
+    /** Recomputes the cached space limits of a chunk's tier from its capacity and its pool's settings. */
     public void capacityChanged(final int chunk, final int tier) {
         final long capacity = space.capacity(chunk, tier);
         final int offset = offset(chunk, tier);
+        final int pool = chunks.pool(chunk);
         writtenEnd = Math.max(writtenEnd, offset + STRIDE);
         put(offset + NEW, capacity, 1_000_000 - config.value(Setting.HEADROOM_NEW_PPM));
         put(offset + PROTECTING, capacity, 1_000_000 - config.value(Setting.HEADROOM_PROTECT_PPM));
-        put(offset + WATERMARK, capacity, config.value(Setting.THIN_WATERMARK_PPM));
-        put(offset + OVERSUBSCRIPTION, capacity, config.value(Setting.OVERSUBSCRIPTION_PPM));
+        put(offset + WATERMARK, capacity, config.value(Setting.THIN_WATERMARK_PPM, pool));
+        put(offset + OVERSUBSCRIPTION, capacity, config.value(Setting.OVERSUBSCRIPTION_PPM, pool));
         put(offset + PRIORITIZED, capacity, config.value(Setting.PRIORITIZED_SHARE_PPM));
-        put(offset + HIGH_WATER, capacity, config.value(Setting.HIGH_WATER_PPM));
+        put(offset + HIGH_WATER, capacity, config.value(Setting.HIGH_WATER_PPM, pool));
         final long thick = Math.min(buffer.getLong(offset + NEW), buffer.getLong(offset + PROTECTING));
         final long thin = Math.min(buffer.getLong(offset + WATERMARK), buffer.getLong(offset + HIGH_WATER));
         buffer.putLong(offset + LEAST, Math.min(thick, thin));
@@ -237,7 +248,7 @@ public final class SpaceLimits {
                     "limit of new data",
                     chunk);
             Invariant.checkEquals(
-                    ConfigTable.share(capacity, config.value(Setting.OVERSUBSCRIPTION_PPM)),
+                    ConfigTable.share(capacity, config.value(Setting.OVERSUBSCRIPTION_PPM, chunks.pool(chunk))),
                     nominalLimit(chunk, tier),
                     "limit of oversubscription",
                     chunk);

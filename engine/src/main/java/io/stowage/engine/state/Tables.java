@@ -38,6 +38,7 @@ public final class Tables implements AutoCloseable {
     public final Troubles faults = new Troubles();
     public final ClusterTable cluster;
     public final ConfigTable config;
+    public final PoolConfigTable poolConfig;
     public final MemberListTable members;
     public final RevocationTable revocations;
     public final DomainTable domains;
@@ -86,7 +87,8 @@ public final class Tables implements AutoCloseable {
     public Tables(final Limits limit) {
         assumed = limit;
         cluster = new ClusterTable(memory);
-        config = new ConfigTable(memory);
+        poolConfig = new PoolConfigTable(memory, limit.pools());
+        config = new ConfigTable(memory, poolConfig);
         members = new MemberListTable(memory);
         revocations = new RevocationTable(memory);
         domains = new DomainTable(memory, limit.domains());
@@ -123,7 +125,7 @@ public final class Tables implements AutoCloseable {
         auditChanges = new AuditTable(memory, "auditChanges", AUDIT_CHANGE_ROWS);
         auditRefusals = new AuditTable(memory, "auditRefusals", AUDIT_REFUSAL_ROWS);
         loggedLimits = new LimitsTable(memory);
-        limits = new SpaceLimits(memory, config, chunkSpace);
+        limits = new SpaceLimits(memory, config, chunks, chunkSpace);
         copyLimits = new NodeCopyLimits(cluster, config, nodes, chunks, disks, nodeCopies);
         loads = new ChunkLoads(chunkSpace, plan);
         hashed = Stream.of(
@@ -149,7 +151,8 @@ public final class Tables implements AutoCloseable {
                                 acceptances,
                                 unexplained,
                                 shortfalls,
-                                nodeCopies))
+                                nodeCopies,
+                                poolConfig))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(
@@ -233,6 +236,7 @@ public final class Tables implements AutoCloseable {
         other.disks.trimTo(other.chunks.highWater());
         other.nodeHealth.trimTo(other.nodes.highWater());
         other.nodeCopies.trimTo(other.nodes.highWater());
+        other.poolConfig.trimTo(other.pools.highWater());
         other.stopNodes.trimTo(other.nodes.highWater());
         final String tooLow = Stream.of(
                         tooLow("nodes", nodes, other.nodes),
@@ -291,7 +295,7 @@ public final class Tables implements AutoCloseable {
         shortfalls.rebuildIndex();
         rings.invalidate();
         stagedRows.rebuildIndex(openReports);
-        limits.rebuild(chunks);
+        limits.rebuild();
     }
 
     @Override

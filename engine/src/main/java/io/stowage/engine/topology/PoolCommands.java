@@ -11,6 +11,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Names;
+import io.stowage.engine.state.PoolConfigTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
@@ -23,6 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class PoolCommands {
     private final ClusterTable cluster;
     private final PoolTable pools;
+    private final PoolConfigTable overrides;
     private final Replies replies;
     private final UnsafeBuffer trimmed = new UnsafeBuffer(new byte[Names.LENGTH]);
     private final CreatePoolDecoder createPool = new CreatePoolDecoder();
@@ -32,6 +34,7 @@ public final class PoolCommands {
     public PoolCommands(final Tables tables, final Replies replies) {
         cluster = tables.cluster;
         pools = tables.pools;
+        overrides = tables.poolConfig;
         this.replies = replies;
     }
 
@@ -81,7 +84,7 @@ public final class PoolCommands {
         replies.send(command, poolReply.encodedLength());
     }
 
-    /** Removes a pool, or refuses if it is unknown, has chunks or is the default pool. */
+    /** Removes a pool with its overrides, or refuses if it is unknown, has chunks or is the default pool. */
     public void removePool(final CommandContext command) {
         removePool.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         final int pool = pools.findById((int) removePool.pool());
@@ -92,6 +95,7 @@ public final class PoolCommands {
         } else if (pool == 0) {
             replies.send(command, ResultCode.CONFLICT, Reason.BAD_VALUE, 0, removePool.pool());
         } else {
+            overrides.clearRow(pool);
             pools.remove(pool);
             replies.send(command, ResultCode.OK);
         }

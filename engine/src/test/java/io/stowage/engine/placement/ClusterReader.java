@@ -1,6 +1,8 @@
 package io.stowage.engine.placement;
 
 import io.stowage.codecs.*;
+import io.stowage.codecs.PoolConfigQueryEncoder;
+import io.stowage.codecs.PoolConfigReplyDecoder;
 import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.Place;
 import io.stowage.model.space.Settings;
@@ -65,7 +67,13 @@ final class ClusterReader {
         fixture.query(new ConfigQueryEncoder(), query -> {}, new ConfigReplyDecoder())
                 .rows()
                 .forEach(row -> values.put(row.key(), row.value()));
-        return new Settings(values);
+        final Map<Integer, Map<ConfigKey, Long>> overrides = new HashMap<>();
+        fixture.query(new PoolConfigQueryEncoder(), query -> {}, new PoolConfigReplyDecoder())
+                .rows()
+                .forEach(row -> overrides
+                        .computeIfAbsent((int) row.pool(), _ -> new EnumMap<>(ConfigKey.class))
+                        .put(row.key(), row.value()));
+        return new Settings(values, overrides);
     }
 
     private Map<Integer, Space[]> spaces() {

@@ -104,6 +104,11 @@ final class PlacementFixture implements AutoCloseable {
         local.tick(ms);
     }
 
+    /** Gives the pool with this ID its own value of a setting. */
+    ResultCode override(final int pool, final ConfigKey key, final long value) {
+        return local.configure(operator, pool, key, value);
+    }
+
     /** Changes a setting, identified by its raw code so that keys missing from the enum can be used. */
     ResultCode set(final int key, final long value) {
         final SetConfigEncoder encoder =

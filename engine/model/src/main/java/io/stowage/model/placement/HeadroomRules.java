@@ -37,7 +37,7 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
      * extent in use, the most permissive applies.
      */
     public long remainingBytes(final Set<Integer> widths) {
-        final int kept = (int) cluster.settings().value(ConfigKey.REBUILD_HEADROOM);
+        final int kept = (int) cluster.settings().ofPool(pool).value(ConfigKey.REBUILD_HEADROOM);
         if (kept == 0) {
             return UNLIMITED;
         }
@@ -115,8 +115,8 @@ public record HeadroomRules(Cluster cluster, int pool, Tier tier) {
      * a chunk, and otherwise 100 %.
      */
     public long maxHeadroomPpm() {
-        final long configured = cluster.settings().value(ConfigKey.REBUILD_HEADROOM_MAX_PPM);
-        final boolean isChunk = cluster.settings().value(ConfigKey.REBUILD_HEADROOM) == 1;
+        final long configured = cluster.settings().ofPool(pool).value(ConfigKey.REBUILD_HEADROOM_MAX_PPM);
+        final boolean isChunk = cluster.settings().ofPool(pool).value(ConfigKey.REBUILD_HEADROOM) == 1;
         return configured != 0 ? configured : isChunk ? MILLION / 10 : MILLION;
     }
 }

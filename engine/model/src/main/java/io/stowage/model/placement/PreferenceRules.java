@@ -139,7 +139,8 @@ public record PreferenceRules(Cluster cluster, Request request, List<Integer> pl
     /** Returns whether a chunk, with {@code bytes} added, is filled to at most the share given by the setting. */
     boolean staysBelow(final ConfigKey threshold, final Chunk chunk, final long bytes) {
         final Space space = request.space(chunk);
-        return space.allocated() + bytes <= cluster.settings().share(space.capacity(), threshold);
+        return space.allocated() + bytes
+                <= cluster.settings().ofPool(chunk.pool()).share(space.capacity(), threshold);
     }
 
     private static List<Chunk> least(final List<Chunk> chunks, final ToLongFunction<Chunk> measure) {

@@ -48,7 +48,8 @@ public record Request(
      * chunk; negative if one is already exceeded.
      */
     public long freeBytes(final Cluster cluster, final Chunk chunk) {
-        return new LimitRules(cluster.settings(), kind, protects, isReposition).freeBytes(space(chunk));
+        return new LimitRules(cluster.settings().ofPool(chunk.pool()), kind, protects, isReposition)
+                .freeBytes(space(chunk));
     }
 
     /**

@@ -1,12 +1,32 @@
 package io.stowage.model.space;
 
 import io.stowage.codecs.ConfigKey;
+import java.util.EnumMap;
 import java.util.Map;
 
-/** The current settings of a cluster. */
-public record Settings(Map<ConfigKey, Long> values) {
+/**
+ * The current settings of a cluster. A rule about a pool reads them through {@link #ofPool}.
+ *
+ * @param overrides the pools' own values, by pool ID.
+ */
+public record Settings(Map<ConfigKey, Long> values, Map<Integer, Map<ConfigKey, Long>> overrides) {
     /** 100 %, in parts per million. */
     public static final long MILLION = 1_000_000;
+
+    /** Creates settings that no pool overrides. */
+    public Settings(final Map<ConfigKey, Long> values) {
+        this(values, Map.of());
+    }
+
+    /** Returns the settings that apply to a pool: its overrides, and otherwise the cluster's values. */
+    public Settings ofPool(final int pool) {
+        if (!overrides.containsKey(pool)) {
+            return this;
+        }
+        final Map<ConfigKey, Long> applied = new EnumMap<>(values);
+        applied.putAll(overrides.get(pool));
+        return new Settings(applied);
+    }
 
     /**
      * Returns the value of a setting.

@@ -33,6 +33,7 @@ public final class SpaceModel {
     private final Map<Integer, Map<Tier, MeasuredTier>> measured = new HashMap<>();
     private final Map<Integer, Set<Tier>> offered = new HashMap<>();
     private final Map<ConfigKey, Long> settings = new EnumMap<>(ConfigKey.class);
+    private final Map<Integer, Map<ConfigKey, Long>> overrides = new HashMap<>();
 
     /** Creates a model of a cluster without chunks. */
     public SpaceModel() {}
@@ -41,8 +42,17 @@ public final class SpaceModel {
         settings.put(key, value);
     }
 
+    /** Gives a pool its own value of a setting. */
+    public void override(final int pool, final ConfigKey key, final long value) {
+        overrides.computeIfAbsent(pool, _ -> new EnumMap<>(ConfigKey.class)).put(key, value);
+    }
+
+    public void resetOverride(final int pool, final ConfigKey key) {
+        overrides.computeIfAbsent(pool, _ -> new EnumMap<>(ConfigKey.class)).remove(key);
+    }
+
     public Settings settings() {
-        return new Settings(settings);
+        return new Settings(settings, overrides);
     }
 
     /** Updates a chunk's offered tiers, capacities and measured thin usage from its keepalive. */

@@ -21,6 +21,7 @@ public final class ClusterSetting {
             ConfigKey.REBUILD_HEADROOM,
                     Stream.of(RebuildHeadroom.Level.values()).map(Enum::name).toList(),
             ConfigKey.REBUILD_HEADROOM_MAX_PPM, List.of("AUTO"),
+            ConfigKey.SURVIVE_LOSS_OF, List.of("NONE", "NODE", "BRICK", "RACK", "ZONE"),
             ConfigKey.COPY_BYTES_PER_SECOND_PER_NODE, List.of("NONE"));
 
     private static final long TENTH_PPM = 100_000;
