@@ -102,6 +102,7 @@
             <exclude>io/stowage/client/chunk/ChunkProtocol.java</exclude>
             <exclude>io/stowage/client/frame/CommandIdentity.java</exclude>
             <exclude>io/stowage/client/frame/Frame*.java</exclude>
+            <exclude>io/stowage/client/internal/**</exclude>
             <exclude>io/stowage/client/keeper/internal/**</exclude>
             <exclude>io/stowage/client/space/KeeperChannel.java</exclude>
             <exclude>io/stowage/client/space/FreeRequest.java</exclude>

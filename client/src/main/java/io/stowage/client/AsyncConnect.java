@@ -1,7 +1,7 @@
 package io.stowage.client;
 
-import io.stowage.client.frame.CommandIdentity;
-import org.agrona.CloseHelper;
+import io.stowage.client.internal.session.ConnectAttempt;
+import io.stowage.client.internal.session.OpenSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,31 +10,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe. Close it to cancel the attempt.
  */
 public final class AsyncConnect implements AutoCloseable {
-    private final SessionContext context;
-    private final CommandIdentity identity;
-    private final boolean closesContext;
-    private final RestartProbe restartProbe = new RestartProbe();
-    private final TransportConnect connect;
+    private final ConnectAttempt attempt;
 
-    AsyncConnect(
-            final SessionContext context,
-            final CommandIdentity identity,
-            final boolean closesContext,
-            final Deadline deadline) {
-        this.context = context;
-        this.identity = identity;
-        this.closesContext = closesContext;
-        try {
-            connect = ServerChannel.connect(context, identity, deadline);
-        } catch (final RuntimeException failure) {
-            releaseContext();
-            throw failure;
-        }
+    AsyncConnect(final ConnectAttempt attempt) {
+        this.attempt = attempt;
     }
 
     /** {@return the current step of the connection attempt} */
     public ConnectState state() {
-        return connect.state();
+        return attempt.state();
     }
 
     /**
@@ -44,39 +28,8 @@ public final class AsyncConnect implements AutoCloseable {
      * @throws StowageException if the session is refused or the attempt times out; all its resources are then closed.
      */
     public @Nullable StowageClient poll() {
-        if (hasEnded()) {
-            throw new IllegalStateException("the connection attempt has ended: " + connect.state());
-        }
-        context.pollAeron();
-        try {
-            final Transport transport = step();
-            return transport == null ? null : new StowageClient(context, identity, transport, closesContext);
-        } catch (final StowageException failure) {
-            releaseContext();
-            throw failure;
-        }
-    }
-
-    /**
-     * Advances the connection attempt once; returns the transport if the session is open, otherwise null. If the Aeron
-     * client is closed, throws an exception that says so instead of the failure that this caused.
-     */
-    private @Nullable Transport step() {
-        restartProbe.onRequest();
-        if (restartProbe.tryStartProbe(context.nanoClock().nanoTime())) {
-            context.closeAeronIfDriverReplaced();
-        }
-        try {
-            if (!context.isAeronClosed()) {
-                return connect.poll();
-            }
-        } catch (final RuntimeException failure) {
-            if (!context.isAeronClosed()) {
-                throw failure;
-            }
-        }
-        CloseHelper.quietClose(connect);
-        throw new StowageException("no session on " + context.channel() + ": " + context.closedAeronText());
+        final OpenSession session = attempt.poll();
+        return session == null ? null : new StowageClient(session);
     }
 
     /**
@@ -84,19 +37,6 @@ public final class AsyncConnect implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (!hasEnded()) {
-            connect.close();
-            releaseContext();
-        }
-    }
-
-    private boolean hasEnded() {
-        return connect.state() == ConnectState.DONE || connect.state() == ConnectState.FAILED;
-    }
-
-    private void releaseContext() {
-        if (closesContext) {
-            CloseHelper.close(context.errorHandler(), context);
-        }
+        attempt.close();
     }
 }

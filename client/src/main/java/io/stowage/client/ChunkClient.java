@@ -11,6 +11,10 @@ import io.stowage.client.chunk.ChunkState;
 import io.stowage.client.chunk.DiskRequest;
 import io.stowage.client.chunk.WrongDiskException;
 import io.stowage.client.frame.FrameHandler;
+import io.stowage.client.internal.files.IdentityFile;
+import io.stowage.client.internal.session.OpenSession;
+import io.stowage.client.internal.session.SessionLink;
+import io.stowage.client.internal.settings.Deadline;
 import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.Role;
 import java.io.IOException;
@@ -45,7 +49,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
             final SessionContext session,
             final @Nullable Deadline deadline) {
         clock = session.nanoClock();
-        link = new SessionLink(session, session.newIdentity(), new LinkListener(), deadline);
+        link = new SessionLink(session.resources(), session.settings().newIdentity(), new LinkListener(), deadline);
         listener = context.listener;
         this.registration = registration;
         identityFile = context.directory == null ? null : new IdentityFile(context.directory, storedIdentity);
@@ -72,7 +76,8 @@ public final class ChunkClient implements Agent, AutoCloseable {
      * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
      */
     public static ChunkClient connect(final Context context) {
-        final ChunkClient client = open(context, Deadline.after(context.session, context.session.connectTimeoutNs()));
+        final ChunkClient client =
+                open(context, Deadline.after(context.session.settings(), context.session.connectTimeoutNs()));
         try {
             client.link.await(client::poll, () -> client.state() == ChunkState.ALIVE, client.protocol::refusal);
         } catch (final RuntimeException failure) {
@@ -100,7 +105,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         if (storedIdentity != null) {
             session.senderId(storedIdentity.chunk()).clusterId(storedIdentity.clusterId());
         }
-        session.concludeFor(deadline);
+        session.resources().conclude(deadline);
         return new ChunkClient(context, registration, storedIdentity, session, deadline);
     }
 
@@ -115,8 +120,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         try {
             identityFile.store(new ChunkIdentity(clusterId, chunk(), registration.ip(), registration.port()));
         } catch (final IOException e) {
-            link.context()
-                    .errorHandler()
+            link.errorHandler()
                     .onError(new StowageException("cannot store the id of chunk " + chunk() + " in "
                             + identityFile.directory() + " (" + e + "); check the mount, free space and permissions"));
         }
@@ -294,7 +298,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
 
     private final class LinkListener implements SessionLink.Listener {
         @Override
-        public void onOpen(final StowageClient session) {
+        public void onOpen(final OpenSession session) {
             clusterId = session.clusterId();
             storeIdentity();
             protocol.onConnected(session);
@@ -303,11 +307,11 @@ public final class ChunkClient implements Agent, AutoCloseable {
         @Override
         public void onLost(final String text) {
             protocol.onDisconnected();
-            link.context().errorHandler().onError(new StowageException("session lost: " + text));
+            link.errorHandler().onError(new StowageException("session lost: " + text));
         }
 
         @Override
-        public void onLeaderChange(final StowageClient session) {
+        public void onLeaderChange(final OpenSession session) {
             listener.onLeaderChange(session.leaderMember());
             // A chunk that has just received its id opens a new session anyway, because this one is not authenticated
             // for that id.
@@ -320,7 +324,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         @Override
         public void onConnectFailed(final StowageException reason, final boolean isFinal) {
             if (!link.isAwaited()) {
-                link.context().errorHandler().onError(reason);
+                link.errorHandler().onError(reason);
             }
             if (isFinal) {
                 protocol.stop(reason.result(), reason.reason());

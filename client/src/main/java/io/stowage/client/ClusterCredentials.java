@@ -1,23 +1,20 @@
 package io.stowage.client;
 
 import io.aeron.security.CredentialsSupplier;
+import io.stowage.client.internal.cluster.HandshakeCredentials;
+import io.stowage.client.internal.settings.SessionSettings;
+import io.stowage.client.internal.transport.Handshake;
 import io.stowage.codecs.Role;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Authenticates a client to a cluster, by sending the frames of {@link Handshake} as Aeron Cluster credentials and
+ * Authenticates a client to a cluster, by sending the frames of the session handshake as Aeron Cluster credentials and
  * challenge responses. Only a proof of the secret is sent, never the secret itself.
  */
 public final class ClusterCredentials implements CredentialsSupplier {
-    private static final String NO_RESPONSE_CHANNEL = "";
-    private static final int NO_RESPONSE_STREAM = 0;
+    private final HandshakeCredentials credentials;
 
-    private final Handshake handshake;
-    private boolean isChallenged;
-    private int requests;
-
-    ClusterCredentials(final Handshake handshake) {
-        this.handshake = handshake;
+    private ClusterCredentials(final HandshakeCredentials credentials) {
+        this.credentials = credentials;
     }
 
     /**
@@ -28,40 +25,18 @@ public final class ClusterCredentials implements CredentialsSupplier {
      * @return the credentials, which are not thread-safe.
      */
     public static CredentialsSupplier ofOperator(final byte[] secret) {
-        final SessionContext context = new SessionContext().role(Role.OPERATOR).secret(secret);
-        return new ClusterCredentials(new Handshake(context, context.newIdentity()));
-    }
-
-    /** Returns whether the leader has answered the latest connect request with an authentication challenge. */
-    boolean isChallenged() {
-        return isChallenged;
-    }
-
-    /** Returns the number of connect requests made so far, one for each time that a member was reached. */
-    int requests() {
-        return requests;
+        final SessionSettings settings =
+                new SessionContext().role(Role.OPERATOR).secret(secret).settings();
+        return new ClusterCredentials(new HandshakeCredentials(new Handshake(settings, settings.newIdentity())));
     }
 
     @Override
     public byte[] encodedCredentials() {
-        isChallenged = false;
-        requests++;
-        return copy(handshake.encodeConnectRequest(NO_RESPONSE_STREAM, NO_RESPONSE_CHANNEL));
+        return credentials.encodedCredentials();
     }
 
     @Override
     public byte[] onChallenge(final byte[] encodedChallenge) {
-        isChallenged = true;
-        if (!handshake.onChallenge(new UnsafeBuffer(encodedChallenge))) {
-            throw new StowageException(
-                    "the cluster's authentication challenge is not from Stowage; check the hosts and ports");
-        }
-        return copy(handshake.encodeChallengeResponse());
-    }
-
-    private byte[] copy(final int length) {
-        final byte[] frame = new byte[length];
-        handshake.buffer().getBytes(0, frame);
-        return frame;
+        return credentials.onChallenge(encodedChallenge);
     }
 }

@@ -2,6 +2,9 @@ package io.stowage.client;
 
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.session.OpenSession;
+import io.stowage.client.internal.session.SessionLink;
+import io.stowage.client.internal.settings.Deadline;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentProtocol;
@@ -43,7 +46,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     private ExtentManagerClient(
             final Context context, final SessionContext session, final @Nullable Deadline deadline) {
         clock = session.nanoClock();
-        link = new SessionLink(session, session.newIdentity(), new LinkListener(), deadline);
+        link = new SessionLink(session.resources(), session.settings().newIdentity(), new LinkListener(), deadline);
         listener = context.listener();
         protocol = new ExtentProtocol(context.settings, context.ledger(), link.identity(), listener);
     }
@@ -57,7 +60,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
      */
     public static ExtentManagerClient connect(final Context context) {
         final ExtentManagerClient client =
-                open(context, Deadline.after(context.session, context.session.connectTimeoutNs()));
+                open(context, Deadline.after(context.session.settings(), context.session.connectTimeoutNs()));
         try {
             client.link.await(client::poll, client::isReady, client.protocol::refusal);
         } catch (final RuntimeException failure) {
@@ -82,9 +85,9 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     private static ExtentManagerClient open(final Context context, final @Nullable Deadline deadline) {
         final SessionContext session = context.session.role(Role.EXTENT_MANAGER);
         if (context.settings.maxItemsPerRequest() > ExtentSettings.MAX_ITEMS_PER_REQUEST_DEFAULT) {
-            session.expectLongCommands();
+            session.resources().aeron().expectLongCommands();
         }
-        session.concludeFor(deadline);
+        session.resources().conclude(deadline);
         try {
             return new ExtentManagerClient(context, session, deadline);
         } catch (final RuntimeException invalid) {
@@ -464,18 +467,18 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
 
     private final class LinkListener implements SessionLink.Listener {
         @Override
-        public void onOpen(final StowageClient session) {
+        public void onOpen(final OpenSession session) {
             protocol.onConnected(session);
         }
 
         @Override
         public void onLost(final String text) {
             protocol.onDisconnected();
-            link.context().errorHandler().onError(new StowageException("session lost: " + text));
+            link.errorHandler().onError(new StowageException("session lost: " + text));
         }
 
         @Override
-        public void onLeaderChange(final StowageClient session) {
+        public void onLeaderChange(final OpenSession session) {
             listener.onLeaderChange(session.leaderMember());
             protocol.onLeaderChange(session, clock.nanoTime());
         }
@@ -483,7 +486,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         @Override
         public void onConnectFailed(final StowageException reason, final boolean isFinal) {
             if (!link.isAwaited()) {
-                link.context().errorHandler().onError(reason);
+                link.errorHandler().onError(reason);
             }
             if (isFinal) {
                 protocol.stop(reason.result(), reason.reason());

@@ -1,37 +1,19 @@
 package io.stowage.client;
 
-import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameHandler;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.inprocess.InProcessEndpoint;
 import org.jspecify.annotations.Nullable;
 
-/** A server in the client's own process, which replaces the channel of a session. */
+/** An {@link InProcessEndpoint} that can be attached to a context. */
 @SuppressWarnings("doclint:missing") // Public only for the test kit; not part of the SDK.
-public interface InProcessServer {
-    /** An open session. */
-    interface Session extends FrameSink {
-        long id();
-
-        /** Delivers the received frames, and returns their number. */
-        int poll(FrameHandler frames);
-
-        boolean isOpen();
-
-        void close();
-    }
-
-    /** Opens a session and completes the identity's cluster ID. Returns null while the server is down. */
-    @Nullable
-    Session open(CommandIdentity identity);
-
+public interface InProcessServer extends InProcessEndpoint {
     /** Makes a context connect to this server, and returns it. */
     default SessionContext attach(final SessionContext context) {
-        context.inProcessServer = this;
+        context.resources().inProcessEndpoint(this);
         return context;
     }
 
     /** Returns the server that is attached to a context, or null. */
     static @Nullable InProcessServer of(final SessionContext context) {
-        return context.inProcessServer;
+        return context.resources().inProcessEndpoint() instanceof InProcessServer server ? server : null;
     }
 }

@@ -3,6 +3,11 @@ package io.stowage.client;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.address.ClusterMembers;
+import io.stowage.client.internal.session.OpenSession;
+import io.stowage.client.internal.session.PendingCommands;
+import io.stowage.client.internal.session.SessionLink;
+import io.stowage.client.internal.settings.Deadline;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
@@ -40,9 +45,9 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
         clock = session.nanoClock();
         this.requestTimeoutNs = requestTimeoutNs;
         this.listener = listener;
-        link = new SessionLink(session, identity, new LinkListener(), deadline);
+        link = new SessionLink(session.resources(), identity, new LinkListener(), deadline);
         replies = new OperatorReplies(listener);
-        pending = new PendingCommands(ClusterMembers.matches(session.channel()), listener);
+        pending = new PendingCommands(ClusterMembers.matches(session.channel()), listener::onUnknown);
     }
 
     /**
@@ -73,7 +78,7 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
     public static OperatorClient connect(
             final SessionContext session, final long requestTimeoutNs, final OperatorListener listener) {
         final OperatorClient client =
-                open(session, requestTimeoutNs, listener, Deadline.after(session, requestTimeoutNs));
+                open(session, requestTimeoutNs, listener, Deadline.after(session.settings(), requestTimeoutNs));
         try {
             client.link.await(client::poll, client::isConnected, () -> null);
         } catch (final RuntimeException failure) {
@@ -88,8 +93,8 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
             final long requestTimeoutNs,
             final OperatorListener listener,
             final @Nullable Deadline deadline) {
-        session.concludeFor(deadline);
-        return new OperatorClient(session, session.newIdentity(), requestTimeoutNs, listener, deadline);
+        session.resources().conclude(deadline);
+        return new OperatorClient(session, session.settings().newIdentity(), requestTimeoutNs, listener, deadline);
     }
 
     /**
@@ -183,8 +188,8 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
 
     private final class LinkListener implements SessionLink.Listener {
         @Override
-        public void onOpen(final StowageClient session) {
-            listener.onConnected(session);
+        public void onOpen(final OpenSession session) {
+            listener.onConnected(new StowageClient(session));
         }
 
         @Override
@@ -194,7 +199,7 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
         }
 
         @Override
-        public void onLeaderChange(final StowageClient session) {
+        public void onLeaderChange(final OpenSession session) {
             // Collect the lost commands first, so that those which the listener sends now are not among them.
             final LongArrayList lost = pending.takeLost();
             listener.onLeaderChange(session.leaderMember());

@@ -4,12 +4,14 @@ import io.aeron.CommonContext;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.stowage.client.internal.driver.EmbeddedDriverDirectory;
+import io.stowage.client.internal.driver.IngressEndpoint;
+import io.stowage.client.internal.driver.JvmOptions;
 import io.stowage.codecs.wire.Protocol;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
-import org.agrona.ErrorHandler;
 
 /**
  * A small, single-threaded Aeron media driver embedded in this process. {@link SessionContext#embeddedDriver} starts
@@ -66,22 +68,6 @@ public final class OwnDriver implements AutoCloseable {
             driverDirectory.close();
             throw e;
         }
-    }
-
-    /**
-     * Starts the embedded driver of a session. It uses the directory in Aeron's system property if that is set, and
-     * Aeron's default term length if the client sends long commands.
-     */
-    static OwnDriver ofSession(final ErrorHandler errorHandler, final boolean hasLongCommands) {
-        return launch(context -> {
-            context.errorHandler(errorHandler);
-            if (hasLongCommands) {
-                context.publicationTermBufferLength(Configuration.termBufferLength());
-            }
-            if (!CommonContext.getAeronDirectoryName().equals(CommonContext.AERON_DIR_PROP_DEFAULT)) {
-                context.aeronDirectoryName(CommonContext.getAeronDirectoryName());
-            }
-        });
     }
 
     private static MediaDriver.Context small(final Path directory) {

@@ -8,6 +8,10 @@ import io.aeron.cluster.client.EgressPoller;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionConnectRequestEncoder;
 import io.aeron.exceptions.AeronException;
+import io.stowage.client.internal.address.ClusterMembers;
+import io.stowage.client.internal.address.ResponseChannel;
+import io.stowage.client.internal.aeron.OwnedAeronClient;
+import io.stowage.client.internal.settings.Deadline;
 import io.stowage.codecs.wire.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,8 +121,8 @@ public final class RollCall {
         if (!ServerChannel.isCluster(session.channel())) {
             return List.of();
         }
-        final Deadline deadline = Deadline.after(session, session.connectTimeoutNs());
-        try (SessionContext context = session.conclude(deadline)) {
+        final Deadline deadline = Deadline.after(session.settings(), session.connectTimeoutNs());
+        try (SessionContext context = concluded(session, deadline)) {
             return new RollCall(context)
                     .ask(ClusterMembers.parse(context.channel()).members(), hosts, deadline);
         } catch (final AeronException failure) {
@@ -127,13 +131,19 @@ public final class RollCall {
         }
     }
 
+    private static SessionContext concluded(final SessionContext session, final Deadline deadline) {
+        session.resources().conclude(deadline);
+        return session;
+    }
+
     private List<MemberAnswer> ask(
             final List<ClusterMembers.Member> members, final Map<Integer, String> hosts, final Deadline deadline) {
-        final int streamId = context.nextResponseStreamId();
+        final int streamId = context.resources().aeron().nextResponseStreamId();
         final List<Probe> probes = new ArrayList<>();
         // The other members cannot reply through shared memory.
-        final String channel =
-                context.isInsideLeader() ? ResponseChannel.forIngress(context.channel()) : context.responseChannel();
+        final String channel = context.settings().isInsideLeader()
+                ? ResponseChannel.forIngress(context.channel())
+                : context.responseChannel();
         try (Subscription answers = aeron.addSubscription(channel, streamId)) {
             for (final ClusterMembers.Member member : members) {
                 final String host = hosts.getOrDefault(member.id(), "");
@@ -161,7 +171,7 @@ public final class RollCall {
                         .filter(probe -> probe.correlationId == poller.correlationId())
                         .forEach(probe -> probe.onAnswer(poller.leaderMemberId(), poller.leadershipTermId()));
             }
-            context.idleStrategy().idle(work + context.pollAeron());
+            context.idleStrategy().idle(work + context.resources().aeron().poll());
         }
     }
 }

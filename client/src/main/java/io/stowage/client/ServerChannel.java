@@ -1,7 +1,8 @@
 package io.stowage.client;
 
 import io.aeron.ChannelUri;
-import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.internal.address.ClusterMembers;
+import io.stowage.client.internal.address.EndpointChannel;
 
 /**
  * Classifies and validates connection strings (channels): an Aeron channel to a standalone server, a datagram or TLS
@@ -66,22 +67,5 @@ public final class ServerChannel {
                     + "' is not an Aeron channel; write aeron:ipc or aeron:udp?endpoint=host:5707, or "
                     + ClusterMembers.EXAMPLE);
         }
-    }
-
-    /** Starts opening a session, with the transport that the context's channel selects. */
-    static TransportConnect connect(
-            final SessionContext context, final CommandIdentity identity, final Deadline deadline) {
-        if (context.inProcessServer != null) {
-            return new InProcessTransportConnect(context.inProcessServer, context.nanoClock(), identity, deadline);
-        }
-        if (isDatagram(context.channel())) {
-            return new DatagramTransportConnect(context, identity, deadline);
-        }
-        if (isTls(context.channel())) {
-            return new TlsTransportConnect(context, identity, deadline);
-        }
-        return isCluster(context.channel())
-                ? new ClusterTransportConnect(context, ClusterMembers.parse(context.channel()), identity, deadline)
-                : new DirectTransportConnect(context, identity, deadline);
     }
 }

@@ -1,23 +1,17 @@
 package io.stowage.client;
 
 import io.aeron.Aeron;
-import io.aeron.CommonContext;
-import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.internal.driver.JvmOptions;
+import io.stowage.client.internal.session.SessionResources;
+import io.stowage.client.internal.settings.SessionSettings;
+import io.stowage.client.internal.tls.StandbyPool;
 import io.stowage.codecs.Role;
-import io.stowage.codecs.wire.Protocol;
 import java.nio.file.Path;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a session, with fluent setters: the server's address, the client's identity and credentials, and
@@ -28,51 +22,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionContext implements AutoCloseable {
     /** Default of {@link #connectTimeoutNs}: 10 s. */
-    public static final long CONNECT_TIMEOUT_DEFAULT_NS = TimeUnit.SECONDS.toNanos(10);
+    public static final long CONNECT_TIMEOUT_DEFAULT_NS = SessionSettings.CONNECT_TIMEOUT_DEFAULT_NS;
 
     /** Default of {@link #keepAliveIntervalNs}: 1 s, a tenth of the server's session timeout. */
-    public static final long KEEP_ALIVE_INTERVAL_DEFAULT_NS = TimeUnit.SECONDS.toNanos(1);
+    public static final long KEEP_ALIVE_INTERVAL_DEFAULT_NS = SessionSettings.KEEP_ALIVE_INTERVAL_DEFAULT_NS;
 
     /** Default of {@link #reconnectDelayNs}: 50 ms. */
-    public static final long RECONNECT_DELAY_DEFAULT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    public static final long RECONNECT_DELAY_DEFAULT_NS = SessionSettings.RECONNECT_DELAY_DEFAULT_NS;
 
     /** Default of {@link #maxReconnectDelayNs}: 5 s. */
-    public static final long MAX_RECONNECT_DELAY_DEFAULT_NS = TimeUnit.SECONDS.toNanos(5);
+    public static final long MAX_RECONNECT_DELAY_DEFAULT_NS = SessionSettings.MAX_RECONNECT_DELAY_DEFAULT_NS;
 
-    /** Replaces the channel, in tests. */
-    @Nullable
-    InProcessServer inProcessServer;
-
-    /** The standby connections, while a {@link SessionLink} holds them. */
-    Standbys standbys = Standbys.NONE;
-
-    private @Nullable Aeron aeron;
-    private @Nullable OwnedAeronClient ownedAeron;
-    private @Nullable String aeronDirectoryName;
-    private boolean embedsDriver;
-    private boolean hasLongCommands;
-    private @Nullable OwnDriver driver;
-    private String channel = Protocol.IPC_CHANNEL;
-    private int streamId = Protocol.INGRESS_STREAM_ID;
-    private @Nullable String responseChannel;
-    private int responseStreamId;
-    private Role role = Role.OPERATOR;
-    private int senderId;
-    private long incarnation;
-    private long clusterHigh;
-    private long clusterLow;
-    private Supplier<byte[]> secret = () -> new byte[0];
-    private boolean hasSecret;
-    private @Nullable SecretsInFile secretsFile;
-    private @Nullable TlsConnector tls;
-    private long connectTimeoutNs = CONNECT_TIMEOUT_DEFAULT_NS;
-    private long keepAliveIntervalNs = KEEP_ALIVE_INTERVAL_DEFAULT_NS;
-    private long reconnectDelayNs = RECONNECT_DELAY_DEFAULT_NS;
-    private long maxReconnectDelayNs = MAX_RECONNECT_DELAY_DEFAULT_NS;
-    private NanoClock nanoClock = SystemNanoClock.INSTANCE;
-    private IdleStrategy idleStrategy = new ReplyIdleStrategy();
-    private ErrorHandler errorHandler = Throwable::printStackTrace;
-    private boolean isConcluded;
+    private final SessionSettings settings;
+    private final SessionResources resources;
 
     /**
      * Creates a context with default settings: an operator that connects over IPC, through the media driver in Aeron's
@@ -82,6 +44,8 @@ public final class SessionContext implements AutoCloseable {
      */
     public SessionContext() {
         JvmOptions.check();
+        settings = new SessionSettings();
+        resources = new SessionResources(settings);
     }
 
     /**
@@ -92,7 +56,7 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext aeron(final Aeron shared) {
-        aeron = shared;
+        resources.aeron().supply(shared);
         return this;
     }
 
@@ -103,11 +67,7 @@ public final class SessionContext implements AutoCloseable {
      * @return the supplied client, or the one that this context created.
      */
     public Aeron aeron() {
-        final Aeron found = aeron;
-        if (found == null) {
-            throw new IllegalStateException("the context is not concluded yet");
-        }
-        return found;
+        return resources.aeron().client();
     }
 
     /**
@@ -117,7 +77,7 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext aeronDirectoryName(final String directory) {
-        aeronDirectoryName = directory;
+        resources.aeron().directoryName(directory);
         return this;
     }
 
@@ -130,7 +90,7 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext embeddedDriver(final boolean isWanted) {
-        embedsDriver = isWanted;
+        resources.aeron().embedDriver(isWanted);
         return this;
     }
 
@@ -143,13 +103,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext channel(final String uri) {
-        channel = uri;
+        settings.channel(uri);
         return this;
     }
 
     /** {@return the server's address, as set by {@link #channel(String)}} */
     public String channel() {
-        return channel;
+        return settings.channel();
     }
 
     /**
@@ -159,13 +119,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext streamId(final int id) {
-        streamId = id;
+        settings.streamId(id);
         return this;
     }
 
     /** {@return the id of the Aeron stream on which a standalone server listens} */
     public int streamId() {
-        return streamId;
+        return settings.streamId();
     }
 
     /**
@@ -176,7 +136,7 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext responseChannel(final String uri) {
-        responseChannel = uri;
+        settings.responseChannel(uri);
         return this;
     }
 
@@ -186,20 +146,7 @@ public final class SessionContext implements AutoCloseable {
      * @return the configured Aeron channel, or one derived from {@link #channel()}.
      */
     public String responseChannel() {
-        final String configured = responseChannel;
-        return configured == null ? ResponseChannel.forIngress(channel) : configured;
-    }
-
-    /** Determines the response channel without blocking. Deriving it may need a DNS look-up of the server. */
-    Future<String> findResponseChannel() {
-        return responseChannel != null || channel.startsWith(CommonContext.IPC_CHANNEL)
-                ? CompletableFuture.completedFuture(responseChannel())
-                : Lookup.responseChannel(channel);
-    }
-
-    /** Returns whether a cluster session shares memory with the leader; see {@link LocalReplies}. */
-    boolean isInsideLeader() {
-        return CommonContext.IPC_CHANNEL.equals(responseChannel);
+        return settings.responseChannel();
     }
 
     /**
@@ -210,18 +157,8 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext responseStreamId(final int id) {
-        responseStreamId = id;
+        settings.responseStreamId(id);
         return this;
-    }
-
-    /**
-     * Returns the configured response stream id, or else one that no other client of the same media driver uses. Over
-     * IPC, all clients share one channel.
-     */
-    int nextResponseStreamId() {
-        return responseStreamId != 0
-                ? responseStreamId
-                : 0x4000_0000 | ((int) aeron().nextCorrelationId() & 0x3FFF_FFFF);
     }
 
     /**
@@ -231,13 +168,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext role(final Role value) {
-        role = value;
+        settings.role(value);
         return this;
     }
 
     /** {@return the client's role} */
     public Role role() {
-        return role;
+        return settings.role();
     }
 
     /**
@@ -247,13 +184,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext senderId(final int id) {
-        senderId = id;
+        settings.senderId(id);
         return this;
     }
 
     /** {@return the id of the extent manager or chunk that this client represents, or 0 if there is none} */
     public int senderId() {
-        return senderId;
+        return settings.senderId();
     }
 
     /**
@@ -264,13 +201,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext incarnation(final long value) {
-        incarnation = value;
+        settings.incarnation(value);
         return this;
     }
 
     /** {@return the incarnation, which increases each time the extent manager or chunk restarts or fails over} */
     public long incarnation() {
-        return incarnation;
+        return settings.incarnation();
     }
 
     /**
@@ -281,14 +218,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext clusterId(final UUID id) {
-        clusterHigh = id.getMostSignificantBits();
-        clusterLow = id.getLeastSignificantBits();
+        settings.clusterId(id);
         return this;
     }
 
     /** {@return the UUID of the cluster to which the server must belong, or all zeros if any is accepted} */
     public UUID clusterId() {
-        return new UUID(clusterHigh, clusterLow);
+        return settings.clusterId();
     }
 
     /**
@@ -300,10 +236,7 @@ public final class SessionContext implements AutoCloseable {
      *     without a restart.
      */
     public SessionContext secret(final byte[] bytes) {
-        final byte[] copy = bytes.clone();
-        hasSecret = copy.length > 0;
-        secretsFile = null;
-        secret = () -> copy;
+        settings.secret(bytes);
         return this;
     }
 
@@ -315,9 +248,7 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext secretSupplier(final Supplier<byte[]> value) {
-        hasSecret = true;
-        secretsFile = null;
-        secret = value;
+        settings.secretSupplier(value);
         return this;
     }
 
@@ -330,14 +261,8 @@ public final class SessionContext implements AutoCloseable {
      * @throws StowageException if the file cannot be read; the message gives the remedy.
      */
     public SessionContext secretsFile(final Path file) {
-        final SecretsInFile secrets = new SecretsInFile(file);
-        secretSupplier(() -> secrets.of(role));
-        secretsFile = secrets;
+        settings.secretsFile(file);
         return this;
-    }
-
-    byte[] secret() {
-        return secret.get();
     }
 
     /**
@@ -348,15 +273,10 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext tls(final TlsConnector connector) {
-        tls = connector;
+        // Released versions take null for the default.
+        settings.tls(connector == null ? null : connector.connections());
+        resources.standbyPool(connector == null ? new StandbyPool() : connector.standbys());
         return this;
-    }
-
-    TlsConnector tls() {
-        if (tls == null) {
-            tls = new TlsConnector(new TlsFiles(null, null, null));
-        }
-        return tls;
     }
 
     /**
@@ -367,13 +287,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext connectTimeoutNs(final long timeoutNs) {
-        connectTimeoutNs = timeoutNs;
+        settings.connectTimeoutNs(timeoutNs);
         return this;
     }
 
     /** {@return the timeout of one connection attempt, in nanoseconds} */
     public long connectTimeoutNs() {
-        return connectTimeoutNs;
+        return settings.connectTimeoutNs();
     }
 
     /**
@@ -383,13 +303,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext keepAliveIntervalNs(final long intervalNs) {
-        keepAliveIntervalNs = intervalNs;
+        settings.keepAliveIntervalNs(intervalNs);
         return this;
     }
 
     /** {@return how long a session may be idle before it sends a keepalive, in nanoseconds} */
     public long keepAliveIntervalNs() {
-        return keepAliveIntervalNs;
+        return settings.keepAliveIntervalNs();
     }
 
     /**
@@ -401,13 +321,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext reconnectDelayNs(final long delayNs) {
-        reconnectDelayNs = delayNs;
+        settings.reconnectDelayNs(delayNs);
         return this;
     }
 
     /** {@return the initial delay before reconnecting, in nanoseconds} */
     public long reconnectDelayNs() {
-        return reconnectDelayNs;
+        return settings.reconnectDelayNs();
     }
 
     /**
@@ -417,13 +337,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext maxReconnectDelayNs(final long delayNs) {
-        maxReconnectDelayNs = delayNs;
+        settings.maxReconnectDelayNs(delayNs);
         return this;
     }
 
     /** {@return the maximum delay between connection attempts, in nanoseconds} */
     public long maxReconnectDelayNs() {
-        return maxReconnectDelayNs;
+        return settings.maxReconnectDelayNs();
     }
 
     /**
@@ -433,13 +353,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext nanoClock(final NanoClock clock) {
-        nanoClock = clock;
+        settings.nanoClock(clock);
         return this;
     }
 
     /** {@return the clock for all timeouts} */
     public NanoClock nanoClock() {
-        return nanoClock;
+        return settings.nanoClock();
     }
 
     /**
@@ -449,13 +369,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext idleStrategy(final IdleStrategy strategy) {
-        idleStrategy = strategy;
+        settings.idleStrategy(strategy);
         return this;
     }
 
     /** {@return the strategy with which blocking calls idle between polls} */
     public IdleStrategy idleStrategy() {
-        return idleStrategy;
+        return settings.idleStrategy();
     }
 
     /**
@@ -466,13 +386,13 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext errorHandler(final ErrorHandler handler) {
-        errorHandler = handler;
+        settings.errorHandler(handler);
         return this;
     }
 
     /** {@return the handler for errors that cannot be thrown to a caller} */
     public ErrorHandler errorHandler() {
-        return errorHandler;
+        return settings.errorHandler();
     }
 
     /**
@@ -483,146 +403,22 @@ public final class SessionContext implements AutoCloseable {
      * @throws StowageException if a setting is not valid, or the media driver cannot be reached.
      */
     public SessionContext conclude() {
-        return conclude(Deadline.after(this, connectTimeoutNs));
-    }
-
-    /**
-     * Validates the settings and creates any Aeron client needed, within a blocking caller's deadline, or within the
-     * connect timeout if the deadline is null.
-     */
-    void concludeFor(final @Nullable Deadline deadline) {
-        if (deadline == null) {
-            conclude();
-        } else {
-            conclude(deadline);
-        }
-    }
-
-    /**
-     * Validates the settings and creates any Aeron client needed, waiting for the media driver only until the deadline.
-     */
-    SessionContext conclude(final Deadline deadline) {
-        if (isConcluded) {
-            throw new IllegalStateException("the context was already used; create a new one for each client");
-        }
-        isConcluded = true;
-        requirePositive("connectTimeoutNs", connectTimeoutNs);
-        requirePositive("keepAliveIntervalNs", keepAliveIntervalNs);
-        requirePositive("reconnectDelayNs and maxReconnectDelayNs", Math.min(reconnectDelayNs, maxReconnectDelayNs));
-        if (role == Role.NULL_VAL || role == Role.SBE_UNKNOWN) {
-            throw new StowageException("the context has no role; call role(...)");
-        }
-        if (role == Role.EXTENT_MANAGER && senderId <= 0) {
-            throw new StowageException("an extent manager needs an id; set a positive senderId");
-        }
-        if ((role == Role.EXTENT_MANAGER || role == Role.CHUNK) && incarnation <= 0) {
-            throw new StowageException(
-                    "an extent manager or chunk needs an incarnation; set a positive one and increase it at each restart");
-        }
-        if (secretsFile != null) {
-            secretsFile.require(role);
-        }
-        if (inProcessServer != null) {
-            return this;
-        }
-        ServerChannel.check(channel);
-        if (ServerChannel.isDatagram(channel)) {
-            if (role != Role.CHUNK) {
-                throw new StowageException("only chunks may use " + channel + "; others need an Aeron channel");
-            }
-            // Start resolving the names now, so that the first poll can already send a request.
-            EndpointChannel.DATAGRAM.parse(channel).forEach(Lookup::prefetch);
-        } else if (ServerChannel.isTls(channel)) {
-            EndpointChannel.TLS.parse(channel).forEach(Lookup::prefetch);
-        } else if (aeron == null) {
-            makeAeron(deadline);
-        }
+        resources.conclude(null);
         return this;
-    }
-
-    /**
-     * Makes an embedded media driver use Aeron's default term length, because commands may be too long for its smaller
-     * one.
-     */
-    void expectLongCommands() {
-        hasLongCommands = true;
-    }
-
-    private void makeAeron(final Deadline deadline) {
-        if (embedsDriver) {
-            driver = OwnDriver.ofSession(errorHandler, hasLongCommands);
-            aeronDirectoryName = driver.aeronDirectoryName();
-        }
-        try {
-            connectAeron(deadline);
-        } catch (final RuntimeException failure) {
-            close();
-            throw failure;
-        }
-    }
-
-    /**
-     * Replaces the Aeron client if it has closed. That happens when its media driver stops, for example in a restart of
-     * the server that embeds the driver.
-     *
-     * @throws StowageException if no media driver is running, or the closed client was supplied by the application.
-     */
-    void renewAeron() {
-        closeAeronIfDriverReplaced();
-        if (!isAeronClosed()) {
-            return;
-        }
-        if (ownedAeron == null) {
-            throw new StowageException(closedAeronText());
-        }
-        connectAeron(Deadline.after(this, 0));
-    }
-
-    private void connectAeron(final Deadline deadline) {
-        ownedAeron = OwnedAeronClient.connect(this, aeronDirectoryName, deadline);
-        aeron = ownedAeron.aeron();
-    }
-
-    /** Closes the SDK's own Aeron client if its external media driver has restarted. Accesses the file system. */
-    void closeAeronIfDriverReplaced() {
-        if (ownedAeron != null && driver == null) {
-            ownedAeron.closeIfDriverReplaced();
-        }
-    }
-
-    boolean isAeronClosed() {
-        return aeron != null && aeron.isClosed();
-    }
-
-    /** Returns why the Aeron client is closed, with the remedy if the SDK cannot replace it. */
-    String closedAeronText() {
-        return ownedAeron != null
-                ? ownedAeron.closedText()
-                : "the Aeron client supplied by the application (SessionContext.aeron) is closed, and the SDK"
-                        + " replaces only clients that it created; close this client, and reconnect with an open Aeron";
     }
 
     /** Closes the Aeron client and the media driver, if this context created them. Idempotent. */
     @Override
     public void close() {
-        CloseHelper.closeAll(errorHandler, ownedAeron != null ? aeron : null, driver);
+        resources.close();
     }
 
-    CommandIdentity newIdentity() {
-        return new CommandIdentity(role, senderId, incarnation).cluster(clusterHigh, clusterLow);
+    SessionSettings settings() {
+        return settings;
     }
 
-    /** Runs the Aeron client's conductor once if the client is in invoker mode, and returns the amount of work done. */
-    int pollAeron() {
-        final Aeron found = aeron;
-        final AgentInvoker invoker = found == null ? null : found.conductorAgentInvoker();
-        return invoker == null ? 0 : invoker.invoke();
-    }
-
-    private static void requirePositive(final String name, final long value) {
-        if (value <= 0) {
-            throw new StowageException(name + " must be positive, found " + value);
-        }
+    SessionResources resources() {
+        return resources;
     }
 
     /** {@return a multi-line description of the settings, without the secret} */
@@ -630,20 +426,20 @@ public final class SessionContext implements AutoCloseable {
     public String toString() {
         return "SessionContext"
                 + "\n{"
-                + "\n    channel=" + channel
-                + "\n    streamId=" + streamId
-                + "\n    responseChannel=" + (responseChannel == null ? "derived" : responseChannel)
+                + "\n    channel=" + channel()
+                + "\n    streamId=" + streamId()
+                + "\n    responseChannel=" + settings.describeResponseChannel()
                 + "\n    aeronDirectoryName="
-                + (aeronDirectoryName == null ? CommonContext.getAeronDirectoryName() : aeronDirectoryName)
-                + "\n    ownsAeron=" + (ownedAeron != null)
-                + "\n    role=" + role
-                + "\n    senderId=" + senderId
-                + "\n    incarnation=" + incarnation
+                + resources.aeron().directoryName()
+                + "\n    ownsAeron=" + resources.aeron().isOwned()
+                + "\n    role=" + role()
+                + "\n    senderId=" + senderId()
+                + "\n    incarnation=" + incarnation()
                 + "\n    clusterId=" + clusterId()
-                + "\n    hasSecret=" + hasSecret
-                + "\n    connectTimeoutNs=" + connectTimeoutNs
-                + "\n    keepAliveIntervalNs=" + keepAliveIntervalNs
-                + "\n    reconnectDelayNs=" + reconnectDelayNs + " to " + maxReconnectDelayNs
+                + "\n    hasSecret=" + settings.hasSecret()
+                + "\n    connectTimeoutNs=" + connectTimeoutNs()
+                + "\n    keepAliveIntervalNs=" + keepAliveIntervalNs()
+                + "\n    reconnectDelayNs=" + reconnectDelayNs() + " to " + maxReconnectDelayNs()
                 + "\n}";
     }
 }

@@ -1,21 +1,16 @@
 package io.stowage.client;
 
-import io.aeron.logbuffer.ControlledFragmentHandler;
-import io.aeron.logbuffer.Header;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
-import io.stowage.client.frame.FrameReader;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
-import io.stowage.codecs.BooleanType;
-import io.stowage.codecs.Reason;
-import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.SessionEventDecoder;
+import io.stowage.client.internal.session.ConnectAttempt;
+import io.stowage.client.internal.session.OpenSession;
+import io.stowage.client.internal.settings.Deadline;
+import io.stowage.client.internal.tls.Standbys;
 import java.util.UUID;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A low-level session with a server. It sends and receives frames, keeps the session alive, and detects its loss.
@@ -42,36 +37,10 @@ public final class StowageClient implements FrameSink, AutoCloseable {
         CLOSED
     }
 
-    /**
-     * While frames keep arriving, only one poll in this many reads the clock and checks the connection, which reduces
-     * reply latency. The number is small enough that a client that polls once a second still keeps its session alive.
-     */
-    private static final int POLLS_PER_CHECK = 4;
+    private final OpenSession session;
 
-    private final SessionContext context;
-    private final CommandIdentity identity;
-    private final Transport transport;
-    private final boolean closesContext;
-    private final ControlledFragmentHandler fragmentHandler = this::onFragment;
-    private final FrameReader reader = new FrameReader();
-    private final SessionEventDecoder sessionEvent = new SessionEventDecoder();
-
-    private State state = State.OPEN;
-    private String lossText = "";
-    private FrameHandler handler = (frame, offset, length) -> true;
-    private long lastSentNs;
-    private int busyPolls;
-
-    StowageClient(
-            final SessionContext context,
-            final CommandIdentity identity,
-            final Transport transport,
-            final boolean closesContext) {
-        this.context = context;
-        this.identity = identity;
-        this.transport = transport;
-        this.closesContext = closesContext;
-        lastSentNs = context.nanoClock().nanoTime();
+    StowageClient(final OpenSession session) {
+        this.session = session;
     }
 
     /**
@@ -106,9 +75,10 @@ public final class StowageClient implements FrameSink, AutoCloseable {
      * @return the connection attempt; poll it until it returns the session.
      */
     public static AsyncConnect asyncConnect(final SessionContext context) {
-        final Deadline deadline = Deadline.after(context, context.connectTimeoutNs());
-        context.conclude(deadline);
-        return new AsyncConnect(context, context.newIdentity(), true, deadline);
+        final Deadline deadline = Deadline.after(context.settings(), context.connectTimeoutNs());
+        context.resources().conclude(deadline);
+        return new AsyncConnect(new ConnectAttempt(
+                context.resources(), context.settings().newIdentity(), Standbys.NONE, true, deadline));
     }
 
     /**
@@ -121,24 +91,12 @@ public final class StowageClient implements FrameSink, AutoCloseable {
      */
     @Override
     public long offer(final DirectBuffer frame, final int offset, final int length) {
-        if (state != State.OPEN) {
-            return state == State.CLOSED ? OfferCode.CLOSED : OfferCode.NOT_CONNECTED;
-        }
-        if (length > transport.maxFrameLength()) {
-            return OfferCode.FRAME_TOO_LONG;
-        }
-        final long result = transport.offer(frame, offset, length);
-        if (result > 0) {
-            lastSentNs = context.nanoClock().nanoTime();
-        } else {
-            checkForLoss();
-        }
-        return result;
+        return session.offer(frame, offset, length);
     }
 
     @Override
     public int maxFrameLength() {
-        return transport.maxFrameLength();
+        return session.maxFrameLength();
     }
 
     /**
@@ -148,38 +106,26 @@ public final class StowageClient implements FrameSink, AutoCloseable {
      * @return the amount of work done; 0 if idle.
      */
     public int poll(final FrameHandler frames) {
-        int work = context.pollAeron();
-        if (state == State.OPEN) {
-            handler = frames;
-            final int taken = transport.poll(fragmentHandler);
-            work += taken;
-            if (taken > 0 && ++busyPolls < POLLS_PER_CHECK) {
-                return work;
-            }
-            busyPolls = 0;
-        }
-        if (state == State.OPEN) {
-            work += keepSessionAlive();
-        }
-        if (state == State.OPEN) {
-            checkForLoss();
-        }
-        return work;
+        return session.poll(frames);
     }
 
     /** {@return the state of the session} */
     public State state() {
-        return state;
+        return switch (session.state()) {
+            case OPEN -> State.OPEN;
+            case LOST -> State.LOST;
+            case CLOSED -> State.CLOSED;
+        };
     }
 
     /** {@return one line that explains why the session was lost; empty while it is open} */
     public String lossText() {
-        return lossText;
+        return session.lossText();
     }
 
     /** {@return the positive id that the server assigned to the session} */
     public long sessionId() {
-        return transport.sessionId();
+        return session.sessionId();
     }
 
     /**
@@ -188,17 +134,17 @@ public final class StowageClient implements FrameSink, AutoCloseable {
      * @return the member id, or -1 for a standalone server or a datagram session.
      */
     public int leaderMember() {
-        return transport.leaderMember();
+        return session.leaderMember();
     }
 
     /** {@return the identity that fills in the command headers of this session, including the server's cluster UUID} */
     public CommandIdentity identity() {
-        return identity;
+        return session.identity();
     }
 
     /** {@return the UUID of the server's cluster} */
     public UUID clusterId() {
-        return new UUID(identity.clusterHigh(), identity.clusterLow());
+        return session.clusterId();
     }
 
     /**
@@ -207,83 +153,6 @@ public final class StowageClient implements FrameSink, AutoCloseable {
      */
     @Override
     public void close() {
-        if (state == State.CLOSED) {
-            return;
-        }
-        if (state == State.OPEN) {
-            transport.endSession();
-        }
-        state = State.CLOSED;
-        transport.close();
-        if (closesContext) {
-            CloseHelper.close(context.errorHandler(), context);
-        }
-    }
-
-    /**
-     * Returns whether the leader has changed since the last call. If so, unanswered requests may or may not have
-     * arrived.
-     */
-    boolean takeLeaderChange() {
-        return transport.takeLeaderChange();
-    }
-
-    /** Returns the session that replaces this lost one, if one is already open. It does not own the context. */
-    @Nullable
-    StowageClient takeSuccessor() {
-        final Transport next = transport.takeSuccessor();
-        return next == null ? null : new StowageClient(context, identity, next, false);
-    }
-
-    boolean takesRegisteredId() {
-        return transport.takesRegisteredId();
-    }
-
-    private int keepSessionAlive() {
-        final long nowNs = context.nanoClock().nanoTime();
-        transport.probe(nowNs);
-        if (nowNs - lastSentNs < context.keepAliveIntervalNs() || !transport.keepAlive()) {
-            return 0;
-        }
-        lastSentNs = nowNs;
-        return 1;
-    }
-
-    private ControlledFragmentHandler.Action onFragment(
-            final DirectBuffer frame, final int offset, final int length, final Header header) {
-        if (reader.wrap(frame, offset, length) && reader.templateId() == SessionEventDecoder.TEMPLATE_ID) {
-            sessionEvent.wrapAndApplyHeader(frame, offset, reader.header());
-            onSessionEvent();
-            return state == State.OPEN
-                    ? ControlledFragmentHandler.Action.CONTINUE
-                    : ControlledFragmentHandler.Action.BREAK;
-        }
-        return handler.onFrame(frame, offset, length)
-                ? ControlledFragmentHandler.Action.CONTINUE
-                : ControlledFragmentHandler.Action.ABORT;
-    }
-
-    private void onSessionEvent() {
-        if (sessionEvent.sessionId() != transport.sessionId()) {
-            return;
-        }
-        final Reason reason = sessionEvent.reason();
-        final ResultCode result = sessionEvent.result();
-        if (sessionEvent.closed() == BooleanType.TRUE || result != ResultCode.OK) {
-            final String detail = sessionEvent.detail();
-            lose(detail.isEmpty() ? "the server closed the session: " + ResultText.of(result, reason, 0, 0) : detail);
-        }
-    }
-
-    private void checkForLoss() {
-        final String loss = transport.loss();
-        if (loss != null) {
-            lose(loss);
-        }
-    }
-
-    private void lose(final String text) {
-        state = State.LOST;
-        lossText = text;
+        session.close();
     }
 }

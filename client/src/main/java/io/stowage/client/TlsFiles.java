@@ -1,12 +1,11 @@
 package io.stowage.client;
 
+import io.stowage.client.internal.files.Pem;
 import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -14,7 +13,6 @@ import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -37,7 +35,6 @@ public record TlsFiles(
     public static final String VERSION = "TLSv1.3";
 
     private static final char[] NO_PASSWORD = {};
-    private static final int MAX_DIGESTED_BYTES = 4 << 20;
 
     /**
      * Reads the current contents of the files.
@@ -63,23 +60,6 @@ public record TlsFiles(
      */
     public List<X509Certificate> chain() {
         return certificate == null ? List.of() : Pem.certificates(certificate);
-    }
-
-    /** Returns a hash of the files' contents, or null if one cannot be read or is not a regular file. */
-    byte @Nullable [] digest() {
-        try {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (final Path file :
-                    Stream.of(ca, certificate, key).filter(Objects::nonNull).toList()) {
-                if (!Files.isRegularFile(file) || Files.size(file) > MAX_DIGESTED_BYTES) {
-                    return null;
-                }
-                digest.update(Files.readAllBytes(file));
-            }
-            return digest.digest();
-        } catch (final GeneralSecurityException | IOException unreadable) {
-            return null;
-        }
     }
 
     private KeyManager[] keyManagers() throws GeneralSecurityException, IOException {

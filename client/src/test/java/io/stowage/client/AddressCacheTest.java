@@ -2,7 +2,9 @@ package io.stowage.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.internal.address.NameCache;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +23,8 @@ class AddressCacheTest {
 
     private final AtomicLong nowNs = new AtomicLong();
     private final AtomicInteger lookups = new AtomicInteger();
-    private final AddressCache cache = new AddressCache((name, parameter, isAgain) -> lookUp(), nowNs::get);
+    private final NameCache names = new NameCache((name, parameter, isAgain) -> lookUp(), nowNs::get);
+    private final AddressCache cache = new AddressCache(names);
     private final CompletableFuture<Boolean> end = new CompletableFuture<>();
     private volatile @Nullable InetAddress answer = FIRST;
     private volatile boolean hangs;
@@ -52,7 +55,10 @@ class AddressCacheTest {
         refreshUntil(() -> lookups.get() > 1 && cache.isFailing(HOST));
 
         assertThat(resolve()).isEqualTo(FIRST);
-        assertThat(cache.socketAddressAsync(HOST, 1).resultNow().getAddress()).isEqualTo(FIRST);
+        assertThat(names.lookUp(InetSocketAddress.createUnresolved(HOST, 1))
+                        .resultNow()
+                        .getAddress())
+                .isEqualTo(FIRST);
         assertThat(lookups).hasValue(2);
     }
 

@@ -174,7 +174,7 @@ class ConnectTimeoutTest {
                     .channel(channel.formatted(unresponsive.getLocalPort()));
             try (AsyncConnect connect = StowageClient.asyncConnect(context)) {
                 if (!ServerChannel.isDatagram(channel)) {
-                    final Future<String> lookup = context.findResponseChannel();
+                    final Future<String> lookup = context.settings().findResponseChannel();
                     new PollingWaiter(() -> {}).until("the name is known", lookup::isDone);
                 }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.transport.RestartProbe;
 import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.TestDriver;
