@@ -59,6 +59,7 @@ class PackagesTest {
             Map.entry("SlotWaiterTable", List.of("slots")),
             Map.entry("NodeCopyTable", List.of("slots", "topology")),
             Map.entry("ExtentWidthTable", List.of("space")),
+            Map.entry("LayoutTable", List.of("space", "topology")),
             Map.entry("SteeringTable", List.of("balance", "chunk")),
             Map.entry("PlanTable", List.of("balance")),
             Map.entry("QuotaTable", List.of("slots")),

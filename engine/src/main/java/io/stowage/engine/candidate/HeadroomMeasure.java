@@ -44,6 +44,7 @@ public final class HeadroomMeasure {
     private final UsableCapacity usableFreeSpace;
     private final UsableCapacity wholeExtentSpace;
     private final UsableFreeSpace freeSpace;
+    private final SurvivableSpace survivable;
     private final LosableDomains losableDomains;
 
     // By topology position. A measurement makes dozens of passes, which would be slow over the tables' rows.
@@ -123,6 +124,7 @@ public final class HeadroomMeasure {
         usableFreeSpace = new UsableCapacity(order, this::freeForNewAt);
         wholeExtentSpace = new UsableCapacity(order, this::wholeExtentBytesAt);
         freeSpace = new UsableFreeSpace(order, this::freeForNewAt, chunks.capacity());
+        survivable = new SurvivableSpace(tables, order, this::freeInAnyState);
     }
 
     /**
@@ -236,7 +238,16 @@ public final class HeadroomMeasure {
     private long unstrandedBytes(final int pool, final int tier, final int width) {
         final long bytes =
                 usableFreeSpace.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
-        return bytes < freeForNewBytes && bytes < width * config.value(Setting.EXTENT_BYTES) ? 0 : bytes;
+        if (bytes < freeForNewBytes && bytes < width * config.value(Setting.EXTENT_BYTES)) {
+            return 0;
+        }
+        return survivable.applies(pool) ? Math.clamp(survivable.bytes(pool, tier), 0, bytes) : bytes;
+    }
+
+    private long freeInAnyState(final int chunk, final int tier) {
+        return isAssumedRemoved.test(chunk)
+                ? SurvivableSpace.LEFT_OUT
+                : Math.max(0, limits.limit(chunk, tier, false) - space.allocated(chunk, tier));
     }
 
     private long freeForNewAt(final int position, final int tier) {
@@ -452,7 +463,7 @@ public final class HeadroomMeasure {
     /**
      * Returns the bytes that new data can still use in the last measured tier, assuming the widest extents in use that
      * have enough hosts. Excludes space that is kept for rebuilds, is beyond a chunk's limit, or is unusable because
-     * other nodes are too full. Never negative.
+     * other nodes are too full or the survival rule forbids it. Never negative.
      */
     public long newBytes() {
         return newBytes;
@@ -464,7 +475,11 @@ public final class HeadroomMeasure {
      */
     public long extents(final int pool, final int tier, final int replicas) {
         final long left = Math.max(0, left(pool, tier, replicas));
-        return Math.min(freeSpace.extents(replicas), left / (replicas * config.value(Setting.EXTENT_BYTES)));
+        final long bytes = config.value(Setting.EXTENT_BYTES);
+        final long extents = Math.min(freeSpace.extents(replicas), left / (replicas * bytes));
+        return survivable.applies(pool)
+                ? Math.min(extents, survivable.extents(pool, tier, bytes, replicas, replicas - 1))
+                : extents;
     }
 
     /**

@@ -33,6 +33,7 @@ public final class PrefetchAllowance {
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final UsableFreeSpace usableSpace;
+    private final SurvivableSpace survivable;
     private final long[] recalledUntilMs;
     private int requestedClass;
 
@@ -44,6 +45,8 @@ public final class PrefetchAllowance {
         this.index = index;
         this.order = order;
         usableSpace = new UsableFreeSpace(order, this::freeBytesAt, chunks.capacity());
+        survivable = new SurvivableSpace(
+                tables, order, (chunk, tier) -> Math.max(0, limits.freeBytes(chunk, requestedClass, false)));
         recalledUntilMs = new long[tables.pools.capacity() * SpaceClass.TIERS];
     }
 
@@ -51,9 +54,16 @@ public final class PrefetchAllowance {
      * Returns for how many future extents of {@code width} segments one extent manager may reserve space in advance: an
      * eighth of those that still fit after a safety margin, or 0 shortly after a {@link #recall}. May scan every chunk
      * of the pool.
+     *
+     * @param dataSegments k of an erasure code, or 1 for replicas.
      */
     public long extents(
-            final int pool, final int spaceClass, final long segmentBytes, final int width, final long nowMs) {
+            final int pool,
+            final int spaceClass,
+            final long segmentBytes,
+            final int width,
+            final int dataSegments,
+            final long nowMs) {
         final int tier = SpaceClass.tier(spaceClass);
         if (nowMs < recalledUntilMs[pool * SpaceClass.TIERS + tier]) {
             return 0;
@@ -62,8 +72,10 @@ public final class PrefetchAllowance {
         requestedClass = spaceClass;
         usableSpace.measure(pool, tier, RebuildHeadroom.nodesApart(config), segmentBytes);
         final long extentBytes = segmentBytes * width;
-        final long fitting =
-                Math.min(usableSpace.extents(width), index.headroom().left(pool, tier, width) / extentBytes);
+        long fitting = Math.min(usableSpace.extents(width), index.headroom().left(pool, tier, width) / extentBytes);
+        if (survivable.applies(pool)) {
+            fitting = Math.min(fitting, survivable.extents(pool, tier, segmentBytes, width, width - dataSegments));
+        }
         final long reserve = ConfigTable.share(index.fill().capacity(pool, tier), RESERVE_PPM) / extentBytes;
         return Math.max(0, fitting - reserve) / SHARE;
     }

@@ -21,6 +21,7 @@ public final class UsableTierSize {
     private final ExtentWidthTable widths;
     private final CandidateIndex index;
     private final TopologyOrder order;
+    private final SurvivableSpace survivable;
 
     // Indexed by position in the topology order.
     private final long[] freeBytes;
@@ -36,6 +37,7 @@ public final class UsableTierSize {
         widths = tables.extentWidths;
         this.index = index;
         order = index.order();
+        survivable = new SurvivableSpace(tables, order, this::unallocatedBytes);
         freeBytes = new long[chunks.capacity()];
         isCounted = new boolean[chunks.capacity()];
         freeByHost = new long[chunks.capacity()];
@@ -53,10 +55,20 @@ public final class UsableTierSize {
         if (width == 0) {
             return sizeBytes;
         }
-        final long matchedBytes = allocatedBytes + width * FittingExtents.count(freeByHost, hosts, width);
+        final long matchedBytes = allocatedBytes
+                + Math.min(width * FittingExtents.count(freeByHost, hosts, width), survivableBytes(pool, tier));
         // A difference of fewer bytes than the width is a rounding error.
         final long usableBytes = sizeBytes - matchedBytes < width ? sizeBytes : matchedBytes;
         return Math.min(usableBytes, index.headroom().effectiveSize(pool, tier, width));
+    }
+
+    private long survivableBytes(final int pool, final int tier) {
+        final long bytes = survivable.applies(pool) ? survivable.bytes(pool, tier) : SurvivableSpace.NO_LAYOUT;
+        return bytes == SurvivableSpace.NO_LAYOUT ? Long.MAX_VALUE : bytes;
+    }
+
+    private long unallocatedBytes(final int chunk, final int tier) {
+        return Math.max(0, space.capacity(chunk, tier) - space.withoutPrefetched(chunk, tier));
     }
 
     /**
@@ -71,8 +83,7 @@ public final class UsableTierSize {
             final long capacity = space.capacity(chunk, tier);
             isCounted[position] =
                     capacity > 0 && chunks.health(chunk) != Health.LOST.value() && !chunks.isRemoving(chunk);
-            freeBytes[position] =
-                    isCounted[position] ? Math.max(0, capacity - space.withoutPrefetched(chunk, tier)) : 0;
+            freeBytes[position] = isCounted[position] ? unallocatedBytes(chunk, tier) : 0;
         }
         final boolean nodesApart = RebuildHeadroom.nodesApart(config);
         int hosts = 0;

@@ -10,7 +10,8 @@ import io.stowage.engine.table.RowTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the set of chunks from which the next segment's chunk may be chosen: the pool without the excluded chunks.
+ * Maintains the set of chunks from which the next segment's chunk may be chosen: the pool without the excluded chunks,
+ * and without the failure domains that the survival rule forbids.
  * It can be narrowed by zone, or to the nodes that every extent must use to avoid stranding free space.
  */
 final class AllowedRegion {
@@ -19,6 +20,7 @@ final class AllowedRegion {
     private final NodeTable nodes;
     private final TopologyOrder order;
     private final Region region;
+    private final DomainLimit survival;
     private PlacementRequest request = new PlacementRequest();
     /**
      * Whether placement is currently limited to the critical nodes, which every extent must use to avoid stranding free
@@ -32,12 +34,13 @@ final class AllowedRegion {
      */
     private @Nullable CriticalNodes critical;
 
-    AllowedRegion(final Tables tables, final TopologyOrder order, final Region region) {
+    AllowedRegion(final Tables tables, final TopologyOrder order, final Region region, final DomainLimit survival) {
         cluster = tables.cluster;
         chunks = tables.chunks;
         nodes = tables.nodes;
         this.order = order;
         this.region = region;
+        this.survival = survival;
     }
 
     /** Starts a request, allowing its whole pool except the excluded chunks. */
@@ -109,7 +112,7 @@ final class AllowedRegion {
         if (zone == RowTable.NONE) {
             return PlacementTrace.SCOPE_POOL;
         }
-        final int share = PlacementRequest.shareOfZone(request.existingCount() + request.segments());
+        final int share = survival.shareOfZone(PlacementRequest.shareOfZone(request.width()));
         final int elsewhere = request.existingCount() + request.segments() - share;
         final int inZone = spread.countInZone(zone);
         if (isOutside(preferred, zone) && spread.count() - inZone < elsewhere) {
@@ -160,6 +163,7 @@ final class AllowedRegion {
         if (critical != null) {
             excludeAllBut(critical);
         }
+        survival.restrict(region);
     }
 
     /**

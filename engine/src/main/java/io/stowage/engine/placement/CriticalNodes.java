@@ -220,6 +220,11 @@ final class CriticalNodes {
         return fittingExtents > 0 && segments >= fittingExtents;
     }
 
+    /** Lowers the number of extents that {@link #mayHaveBeenCritical} assumes to fit, because of the survival rule. */
+    void fitAtMost(final long extents) {
+        fittingExtents = Math.min(fittingExtents, extents);
+    }
+
     private void measure() {
         final int tier = SpaceClass.tier(request.spaceClass());
         final int poolEnd = order.poolEnd(request.pool());

@@ -63,7 +63,7 @@ final class EvacuationSpread {
         this.spread = spread;
         this.hasSlot = hasSlot;
         region = new Region(tables.cluster, index);
-        allowed = new AllowedRegion(tables, order, region);
+        allowed = new AllowedRegion(tables, order, region, placement.survival());
     }
 
     /**

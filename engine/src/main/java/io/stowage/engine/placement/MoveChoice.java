@@ -82,7 +82,7 @@ public final class MoveChoice {
         this.hasSlot = hasSlot;
         whole = new Region(tables.cluster, index);
         region = new Region(tables.cluster, index);
-        allowed = new AllowedRegion(tables, order, whole);
+        allowed = new AllowedRegion(tables, order, whole, placement.survival());
         spread = new Spread(tables, order, region);
         evacuation = new EvacuationSpread(tables, index, placement, spread, hasSlot);
     }
@@ -145,13 +145,17 @@ public final class MoveChoice {
      * Returns the destination row for a move off chunk {@code from} that improves an extent's spread over failure
      * domains, or {@code NONE} if the move is refused or must wait. The destination must stay below the high-water
      * mark, and either be in a preferred zone that lacks its share, or improve the spread at the highest possible
-     * level.
+     * level. A move that brings the extent closer to the survival rule needs neither.
      *
      * @param local the chunk on the volume's node, which is used if it qualifies, or {@link RowTable#NONE}.
      */
     public int chooseForSpread(final PlacementRequest newRequest, final int from, final int local) {
         begin(newRequest, from, MovePurpose.OWN);
         isForSpread = true;
+        if (placement.survival().requireImprovement()) {
+            final int chunk = placement.next();
+            return chunk == RowTable.NONE ? RowTable.NONE : withSlot(chunk);
+        }
         if (isZoneShort() && !isInZone(source)) {
             allowed.begin(request);
             allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
@@ -455,7 +459,8 @@ public final class MoveChoice {
      */
     private boolean isZoneShort() {
         return request.preferredZone() != RowTable.NONE
-                && spread.countInZone(request.preferredZone()) < PlacementRequest.shareOfZone(request.width());
+                && spread.countInZone(request.preferredZone())
+                        < placement.survival().shareOfZone(PlacementRequest.shareOfZone(request.width()));
     }
 
     private boolean isInZone(final int chunk) {

@@ -28,6 +28,8 @@ import io.stowage.engine.table.RowTable;
  * "Balanced allocations with heterogenous bins", 2007). With d candidates, an empty chunk gets at most d times its fair
  * share.
  *
+ * <p>The pool's survival rule comes before all preferences ({@link DomainLimit}).
+ *
  * <p>A feasible request is never refused: the set of allowed chunks is exact, and because failure domains are strictly
  * nested, no feasible choice blocks a later segment. Randomness comes from the generator in the cluster table, so the
  * same log gives the same choices.
@@ -54,6 +56,7 @@ public final class Placement {
     private final PlainExtent plain;
     private final Spread spread;
     private final CriticalNodes critical;
+    private final DomainLimit survival;
     private final ClusterTable cluster;
     private PlacementTrace trace = PlacementTrace.NONE;
     private PlacementRequest request = new PlacementRequest();
@@ -76,7 +79,8 @@ public final class Placement {
         this.index = index;
         order = index.order();
         whole = new Region(cluster, index);
-        allowed = new AllowedRegion(tables, order, whole);
+        survival = new DomainLimit(tables, index);
+        allowed = new AllowedRegion(tables, order, whole, survival);
         region = new Region(cluster, index);
         final Load load = new Load(tables, index);
         choice = new RegionChoice(tables, index, region, load);
@@ -107,6 +111,7 @@ public final class Placement {
         if (usesCriticalNodes) {
             critical.begin(newRequest, apart);
         }
+        survival.begin(newRequest);
         allowed.begin(newRequest);
     }
 
@@ -125,11 +130,14 @@ public final class Placement {
     /** Starts the next extent of the request, using the pool's current usage. Existing segments count as placed. */
     public void beginExtent() {
         choice.beginExtent();
+        if (survival.applies()) {
+            survival.beginExtent();
+        }
         if (!wasPlain) {
             startAgain();
         }
         wasPlain = false;
-        mayHaveCriticalNodes = usesCriticalNodes && critical.mayExist();
+        mayHaveCriticalNodes = usesCriticalNodes && !survival.isPacked() && critical.mayExist();
         trace.onExtent(request);
     }
 
@@ -138,7 +146,7 @@ public final class Placement {
      * a suitable chunk. If not, all earlier reservations must be written to the space tables first.
      */
     public boolean usesIndexOnly() {
-        return choice.usesIndexOnly() && !mayHaveCriticalNodes;
+        return choice.usesIndexOnly() && !mayHaveCriticalNodes && !survival.applies();
     }
 
     /** Discards the segments placed since {@link #beginExtent}. Existing segments still count. */
@@ -148,6 +156,10 @@ public final class Placement {
             spread.add(request.existing(i));
         }
         allowed.startAgain();
+        if (survival.applies()) {
+            survival.startAgain();
+            allowed.all();
+        }
         lastPosition = RowTable.NONE;
         lastGroup = NO_GROUP;
         exhausted = 0;
@@ -163,11 +175,25 @@ public final class Placement {
         int level = TopologyOrder.NODE;
         if (request.strictSpread()) {
             level = separationLevel();
-            while (level > TopologyOrder.NODE && spread.domains(level) == order.domains(request.pool(), level)) {
+            while (level > TopologyOrder.NODE && !hasUnusedDomain(level)) {
                 level--;
             }
         }
         return level;
+    }
+
+    /** Returns whether the pool has a domain of this level that the extent does not use, and the survival rule allows. */
+    private boolean hasUnusedDomain(final int level) {
+        if (!survival.applies()) {
+            return spread.domains(level) != order.domains(request.pool(), level);
+        }
+        final int end = order.poolEnd(request.pool());
+        for (int start = order.poolStart(request.pool()); start < end; start = order.end(start, level)) {
+            if (survival.allows(start) && spread.isAlone(order.chunk(start), level)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -179,6 +205,7 @@ public final class Placement {
      */
     public boolean chooseExtent(final PlacedSegments target, final int start) {
         if (!mayHaveCriticalNodes
+                && !survival.applies()
                 && choice.isPlain()
                 && request.isUnconstrained()
                 && plain.choose(request, target, start)) {
@@ -205,6 +232,9 @@ public final class Placement {
         if (lastPosition != RowTable.NONE) {
             spread.add(order.chunk(lastPosition), lastPosition);
         }
+        if (survival.applies()) {
+            applySurvivalRule();
+        }
         final int level = strictLevel();
         if (level != lowestLevel) {
             // Groups that were exhausted may have candidates at the new level.
@@ -227,6 +257,19 @@ public final class Placement {
             position = order.position(request.previousChunk());
         }
         return chosen(position);
+    }
+
+    private void applySurvivalRule() {
+        if (lastPosition != RowTable.NONE) {
+            survival.add(lastPosition);
+        }
+        allowed.all();
+        resetSteps();
+    }
+
+    /** {@return the survival rule as it applies to the current extent} */
+    public DomainLimit survival() {
+        return survival;
     }
 
     /**
@@ -359,6 +402,7 @@ public final class Placement {
         return chunk != RowTable.NONE
                 && index.isEligible(chunk)
                 && spread.isSeparate(chunk)
+                && survival.allows(order.position(chunk))
                 && limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects())
                 && !lacksSlot()
                 && choice.hasSlot(chunk);
@@ -534,6 +578,7 @@ public final class Placement {
     public boolean isFeasible(final int chunk) {
         return isSeparable(chunk)
                 && isSpreadEnough(chunk)
+                && survival.allows(order.position(chunk))
                 && limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects());
     }
 

@@ -37,6 +37,8 @@ public final class PlacementCheck {
     private final AllowedRegion allowed;
     private final Spread spread;
     private final CriticalNodes critical;
+    private final DomainLimit survival;
+    private final DomainCounts inDomains;
     private final LocalChunks localChunks;
     private final Load load;
 
@@ -47,6 +49,9 @@ public final class PlacementCheck {
     private int localNode;
     private boolean needsLocalSegment;
 
+    /** The most segments in a domain that placement gives a new extent now under the survival rule, or 0 if it varies. */
+    private int perDomain;
+
     public PlacementCheck(final Tables tables, final CandidateIndex index) {
         this.tables = tables;
         this.index = index;
@@ -55,7 +60,9 @@ public final class PlacementCheck {
         order = index.order();
         whole = new Region(tables.cluster, index);
         region = new Region(tables.cluster, index);
-        allowed = new AllowedRegion(tables, order, whole);
+        survival = new DomainLimit(tables, index);
+        inDomains = new DomainCounts(chunks, order);
+        allowed = new AllowedRegion(tables, order, whole, survival);
         spread = new Spread(tables, order, region);
         critical = new CriticalNodes(tables, index);
         localChunks = new LocalChunks(tables, index);
@@ -73,11 +80,30 @@ public final class PlacementCheck {
         tier = SpaceClass.tier(newRequest.spaceClass());
         areNodesApart = tables.config.value(Setting.MIN_SPREAD) != 0;
         load.begin(newRequest);
+        survival.begin(newRequest);
         allowed.begin(newRequest);
         critical.begin(newRequest, areNodesApart ? TopologyOrder.NODE : CriticalNodes.CHUNKS);
         criticalCount = newRequest.width() > 1 ? critical.find(spread) : 0;
         localNode = localChunks.node(localNodeId);
         needsLocalSegment = getsFirstSegment(localChunks.emptiest(newRequest, localNode));
+        if (survival.applies()) {
+            beginSurvival(localChunks.emptiest(newRequest, localNode));
+        }
+    }
+
+    /** Decides the rule's limit as for a new extent, and checks whether that could still begin on the local chunk. */
+    private void beginSurvival(final int local) {
+        survival.critical().forget();
+        survival.beginExtent();
+        survival.startAgain();
+        allowed.all();
+        needsLocalSegment &= local != RowTable.NONE && whole.contains(order.position(local));
+        perDomain = 0;
+        if (survival.isPacked()) {
+            perDomain = survival.perDomain();
+            critical.fitAtMost(survival.critical().fitting());
+            survival.endPacking();
+        }
     }
 
     /**
@@ -86,6 +112,9 @@ public final class PlacementCheck {
      */
     public int fingerprint() {
         long hash = mix(mix(tables.cluster.topologyVersion(), areNodesApart) + tables.safety.current(), true);
+        if (survival.applies()) {
+            hash = mix(mix(mix(hash + survival.level(), true) + survival.limit(), true) + perDomain, true);
+        }
         for (int position = order.poolStart(request.pool()); position < order.poolEnd(request.pool()); position++) {
             final int chunk = order.chunk(position);
             hash = mix(hash + order.id(position), isUsable(chunk));
@@ -119,12 +148,35 @@ public final class PlacementCheck {
             spread.add(chunk);
             hasLocalSegment |= chunks.node(chunk) == localNode;
         }
+        if (survival.applies() && countInDomains(placement) > survival.limit()) {
+            return false;
+        }
         for (int i = 0; i < request.width(); i++) {
             if (hasBetterChunk(placement, i)) {
                 return false;
             }
         }
         return hasLocalSegment || !needsLocalSegment;
+    }
+
+    /** Counts the segments in each domain of the survival rule, and returns the largest count. */
+    private int countInDomains(final int[] placement) {
+        inDomains.clear(request.pool(), survival.level());
+        for (int i = 0; i < request.width(); i++) {
+            inDomains.add(placement[i]);
+        }
+        return inDomains.largest();
+    }
+
+    /**
+     * Returns whether the survival rule lets a segment move between two positions. One whose domain holds no more than
+     * a new extent would stays in it, because it may have been due there.
+     */
+    private boolean mayChangeDomain(final int from, final int to) {
+        if (!survival.applies() || order.start(from, survival.level()) == order.start(to, survival.level())) {
+            return true;
+        }
+        return inDomains.at(from) > perDomain && inDomains.at(to) < survival.limit();
     }
 
     private boolean isUsable(final int chunk) {
@@ -230,6 +282,7 @@ public final class PlacementCheck {
         for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
             if (isCandidate(at, belowHighWater)
                     && tables.disks.score(order.chunk(at)) > aboveScore
+                    && mayChangeDomain(position, at)
                     && (!keepsHost || isSameHost(at, position))) {
                 return true;
             }

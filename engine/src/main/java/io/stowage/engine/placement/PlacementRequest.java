@@ -19,7 +19,9 @@ public final class PlacementRequest {
     private int preferred = RowTable.NONE;
     private int preferredZone = RowTable.NONE;
     private int previousChunk = RowTable.NONE;
+    private int movedFrom = RowTable.NONE;
     private int segments;
+    private int dataSegments = 1;
     private long segmentBytes;
     private boolean protects;
     private boolean strictSpread;
@@ -56,6 +58,8 @@ public final class PlacementRequest {
         preferred = RowTable.NONE;
         preferredZone = RowTable.NONE;
         previousChunk = RowTable.NONE;
+        movedFrom = RowTable.NONE;
+        dataSegments = 1;
         excludedCount = 0;
         existingCount = 0;
     }
@@ -102,6 +106,30 @@ public final class PlacementRequest {
 
     public void pool(final int poolRow) {
         pool = poolRow;
+    }
+
+    /** Sets k of the extent's erasure code, or 0 for replicas. */
+    public void dataShards(final int shards) {
+        dataSegments = Math.max(1, shards);
+    }
+
+    /** {@return the number of segments that the extent needs to stay readable} */
+    public int dataSegments() {
+        return dataSegments;
+    }
+
+    /** Marks the request as the move of a segment off a chunk. */
+    public void moveFrom(final int chunk) {
+        movedFrom = chunk;
+    }
+
+    int movedFrom() {
+        return movedFrom;
+    }
+
+    /** Returns whether no existing segment, preferred zone or strict spread determines the extent's failure domains. */
+    boolean isFreelyPlaced() {
+        return existingCount == 0 && preferredZone == RowTable.NONE && !strictSpread;
     }
 
     /** Prefers a chunk for the first segment. */
@@ -202,6 +230,7 @@ public final class PlacementRequest {
                 && spaceClass == other.spaceClass
                 && limitedClass == other.limitedClass
                 && segments == other.segments
+                && dataSegments == other.dataSegments
                 && segmentBytes == other.segmentBytes
                 && protects == other.protects
                 && strictSpread == other.strictSpread;

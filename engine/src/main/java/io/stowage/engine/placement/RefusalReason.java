@@ -12,6 +12,8 @@ import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines why extents were refused, and thus whether waiting helps, by finding the weakest assumption under which
@@ -45,6 +47,7 @@ public final class RefusalReason {
     private Reason lastReason = Reason.NONE;
     private boolean isPrioritizedShareReached;
     private PlacementRequest request = last;
+    private @Nullable DomainLimit survival;
     private int extents;
     private int reporter;
     private long timestampMs;
@@ -80,18 +83,24 @@ public final class RefusalReason {
     /**
      * Returns why {@code count} extents of a request do not fit in the current state. The result is reused for
      * consecutive equal requests that name no chunk or zone.
+     *
+     * @param rule the survival rule if it prevented the refused extent, or else null.
      */
-    public Reason of(final PlacementRequest refused, final int count) {
+    public Reason of(final PlacementRequest refused, final int count, final @Nullable DomainLimit rule) {
         if (!isForecastValid
                 || last.pool() != refused.pool()
                 || last.spaceClass() != refused.spaceClass()
                 || last.protects() != refused.protects()) {
             forecast.scan(refused, reporter, timestampMs);
             isForecastValid = true;
-        } else if (lastExtents == count && refused.isUnconstrained() && refused.isEquivalentTo(last)) {
+        } else if (lastExtents == count
+                && Objects.equals(rule, survival)
+                && refused.isUnconstrained()
+                && refused.isEquivalentTo(last)) {
             return lastReason;
         }
         request = refused;
+        survival = rule;
         extents = count;
         markExcluded(true);
         lastReason = find();
@@ -103,6 +112,7 @@ public final class RefusalReason {
                 refused.segmentBytes(),
                 refused.protects(),
                 refused.strictSpread());
+        last.dataShards(refused.dataSegments());
         lastExtents = refused.isUnconstrained() ? count : 0;
         return lastReason;
     }
@@ -162,6 +172,9 @@ public final class RefusalReason {
         if (!fitsApart(assumed, RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE : CHUNKS)) {
             return false;
         }
+        if (survival != null && !fitsInDomains(assumed, survival)) {
+            return false;
+        }
         final int top = request.preferredZone() == RowTable.NONE ? TopologyOrder.ZONE : TopologyOrder.RACK;
         for (int level = top; request.strictSpread() && level > TopologyOrder.NODE; level--) {
             if (!fitsApart(assumed, level)) {
@@ -169,6 +182,24 @@ public final class RefusalReason {
             }
         }
         return true;
+    }
+
+    /** Returns whether the refused extents would fit under an assumption without breaking the survival rule. */
+    private boolean fitsInDomains(final Assumption assumed, final DomainLimit rule) {
+        final int hostLevel = RebuildHeadroom.nodesApart(config) ? TopologyOrder.NODE : CHUNKS;
+        markTaken(hostLevel, true);
+        long missing = (long) request.segments() * extents;
+        final int poolEnd = order.poolEnd(request.pool());
+        for (int domain = order.poolStart(request.pool()); domain < poolEnd; domain = order.end(domain, rule.level())) {
+            long segments = 0;
+            for (int start = domain, end; start < order.end(domain, rule.level()); start = end) {
+                end = hostLevel == CHUNKS ? start + 1 : order.end(start, hostLevel);
+                segments += isTaken[start] ? 0 : segmentsOn(start, end, assumed);
+            }
+            missing -= Math.min(segments, (long) Math.max(0, rule.limit() - rule.existingAt(domain)) * extents);
+        }
+        markTaken(hostLevel, false);
+        return missing <= 0;
     }
 
     private boolean fitsApart(final Assumption assumed, final int level) {

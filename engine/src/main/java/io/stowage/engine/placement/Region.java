@@ -22,8 +22,12 @@ import io.stowage.engine.table.RowTable;
  * request need the same ones.
  */
 final class Region {
-    private static final int MAX_INTERVALS =
-            PlacementRequest.MAX_EXCLUDED + 3 * Limits.MAX_PLACED + 1 + RegionChoice.MAX_DRAWS;
+    private static final int MAX_INTERVALS = PlacementRequest.MAX_EXCLUDED
+            + 3 * Limits.MAX_PLACED
+            + 1
+            + RegionChoice.MAX_DRAWS
+            + 2 * CriticalDomains.MAX_DOMAINS
+            + CriticalDomains.MAX_HOSTS;
     private static final int CACHE_SIZE = 512;
     private static final int NO_VIEW = -1;
     private static final int VIEW_BITS = 5;

@@ -40,6 +40,7 @@ public final class Speculation {
                     granted.segmentBytes(),
                     granted.protects(),
                     granted.strictSpread());
+            expected.dataShards(granted.dataSegments());
             isExpecting = true;
         }
     }

@@ -54,9 +54,20 @@ final class PrefetchQueries {
         final int spaceClass = spaceClass(query.tierRaw(), query.provisionRaw(), query.priorityRaw());
         long extents = 0;
         int fingerprint = 0;
-        if (describe(query.pool(), spaceClass, query.segments(), query.segmentBytes(), command.timestampMs())) {
+        if (describe(
+                query.pool(),
+                spaceClass,
+                query.segments(),
+                query.ecData(),
+                query.segmentBytes(),
+                command.timestampMs())) {
             extents = allowance.extents(
-                    request.pool(), spaceClass, request.bytes(), request.width(), command.timestampMs());
+                    request.pool(),
+                    spaceClass,
+                    request.bytes(),
+                    request.width(),
+                    request.dataSegments(),
+                    command.timestampMs());
             if (tables.cluster.level() >= FeatureLevel.V0_5) {
                 check.begin(request, 0);
                 fingerprint = check.fingerprint();
@@ -103,7 +114,8 @@ final class PrefetchQueries {
 
     private int findRejected(final PlacementCheckQueryDecoder.ChunksDecoder chunks, final int width, final long nowMs) {
         final int spaceClass = spaceClass(checkQuery.tierRaw(), checkQuery.provisionRaw(), checkQuery.priorityRaw());
-        final boolean isGrantable = describe(checkQuery.pool(), spaceClass, width, checkQuery.segmentBytes(), nowMs);
+        final boolean isGrantable =
+                describe(checkQuery.pool(), spaceClass, width, checkQuery.ecData(), checkQuery.segmentBytes(), nowMs);
         if (isGrantable) {
             final int zone = (int) checkQuery.preferZone();
             request.preferZone(zone == 0 ? RowTable.NONE : tables.domains.findById(DomainTable.ZONE, zone));
@@ -130,14 +142,21 @@ final class PrefetchQueries {
      * a parameter is invalid or the licence has expired.
      */
     private boolean describe(
-            final long poolId, final int spaceClass, final int width, final long bytes, final long nowMs) {
+            final long poolId,
+            final int spaceClass,
+            final int width,
+            final int dataShards,
+            final long bytes,
+            final long nowMs) {
         final int pool = poolId == 0 ? DEFAULT_POOL_ROW : tables.pools.findById((int) poolId);
         request.reset(pool, spaceClass, width, bytes, false, false);
+        // Older clients do not send k. Replicas are the layout that the survival rule restricts least.
+        request.dataShards(dataShards == PrefetchQueryDecoder.ecDataNullValue() ? 0 : dataShards);
         return pool != RowTable.NONE
                 && spaceClass != NO_CLASS
                 && bytes >= 1
                 && bytes <= Limits.MAX_BYTES
-                && width >= 1
+                && width >= request.dataSegments()
                 && width <= Limits.MAX_SEGMENTS_PER_EXTENT
                 && !tables.cluster.isLicenceExpired(nowMs);
     }

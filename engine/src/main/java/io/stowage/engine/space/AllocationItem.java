@@ -6,6 +6,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.wire.Refusals;
 import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
@@ -13,6 +14,7 @@ import io.stowage.engine.candidate.LegacyLimit;
 import io.stowage.engine.candidate.NewDataLimit;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.candidate.SurvivableSpace;
 import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.LocalChunks;
 import io.stowage.engine.placement.Placement;
@@ -20,6 +22,7 @@ import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.placement.RefusalReason;
 import io.stowage.engine.placement.Speculation;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.PoolTable;
@@ -36,6 +39,7 @@ public final class AllocationItem extends ReservationItem {
 
     private final ClusterTable cluster;
     private final NominalSize nominalSize;
+    private final ConfigTable config;
     private final PoolTable pools;
     private final DomainTable domains;
     private final ExtentWidths widths;
@@ -47,6 +51,12 @@ public final class AllocationItem extends ReservationItem {
     private final LocalChunks localChunks;
     private final ConversionLimits conversions;
     private Reason detailedReason = Reason.NONE;
+
+    /** How the survival rule prevented the refused extent, and the figure for that. */
+    private Reason obstacle = Reason.NONE;
+
+    private long obstacleFigure;
+    private boolean hasSurvivalRule;
     private boolean isPrioritizedShareReached;
     private int extents;
     private int segmentsPerExtent;
@@ -75,8 +85,9 @@ public final class AllocationItem extends ReservationItem {
             final Placement placement,
             final Speculation speculation,
             final FunnelCount funnel) {
-        super(tables.chunks, placement, funnel, grant);
+        super(tables, placement, funnel, grant);
         cluster = tables.cluster;
+        config = tables.config;
         pools = tables.pools;
         domains = tables.domains;
         this.nominalSize = nominalSize;
@@ -105,6 +116,7 @@ public final class AllocationItem extends ReservationItem {
     void decode(final ReserveForAllocationDecoder.ItemsDecoder item, final int segmentsLeft, final long timestampMs) {
         clear();
         detailedReason = Reason.NONE;
+        obstacle = Reason.NONE;
         isPrioritizedShareReached = false;
         final long wantedExtents = item.extents();
         final long wantedBytes = item.segmentBytes();
@@ -136,6 +148,8 @@ public final class AllocationItem extends ReservationItem {
         final int zone = zoneId == 0 ? RowTable.NONE : domains.findById(DomainTable.ZONE, zoneId);
         request.reset(Math.max(0, pool), spaceClass, segmentsPerExtent, segmentBytes, protects, strict);
         request.preferZone(zone);
+        request.dataShards(data);
+        hasSurvivalRule = SurvivableSpace.level(config, request.pool()) != SurvivableSpace.NO_RULE;
         grant.begin(request.pool(), spaceClass, segmentBytes);
         if (!enumsFit) {
             refuse(ResultCode.MALFORMED, Reason.BAD_ENUM);
@@ -245,7 +259,7 @@ public final class AllocationItem extends ReservationItem {
         refusal.invalidate();
         if (!isLegacy && leavesHeadroom) {
             // Temporary replicas are short-lived, so their width is not recorded.
-            grant.recordWidth(widths, request.width());
+            grant.recordWidth(widths, request.width(), request.dataSegments());
         }
     }
 
@@ -281,14 +295,20 @@ public final class AllocationItem extends ReservationItem {
      * reply header carries the reason only if waiting helps and the feature level is at least 3.
      */
     private void findReason(final int wantedExtents) {
-        if (result() != ResultCode.BUSY && reason() != Reason.ELEVATE_LOAD_EXCEEDED) {
-            detailedReason = refusal.of(request, wantedExtents);
+        if (obstacle == Reason.SURVIVAL_IMPOSSIBLE) {
+            refuseForSurvival(obstacle, obstacleFigure);
+        } else if (result() != ResultCode.BUSY && reason() != Reason.ELEVATE_LOAD_EXCEEDED) {
+            detailedReason = refusal.of(request, wantedExtents, obstacle == Reason.NONE ? null : placement.survival());
             isPrioritizedShareReached = refusal.isPrioritizedShareReached();
             if (detailedReason == Reason.SPACE_UNSETTLED) {
                 candidates.prefetch().recall(request.pool(), SpaceClass.tier(spaceClass), nowMs);
             }
             if (Refusals.passes(detailedReason) && cluster.level() >= FeatureLevel.V0_3) {
                 reason(detailedReason);
+            } else if (obstacle == Reason.SURVIVAL_DOMAIN_FULL) {
+                detailedReason = Reason.NONE;
+                isPrioritizedShareReached = false;
+                refuseForSurvival(obstacle, obstacleFigure);
             }
         }
     }
@@ -310,6 +330,8 @@ public final class AllocationItem extends ReservationItem {
         final boolean isChosen = grant.size() == 0 && speculation.take(request, grant.segments());
         if (!isChosen && !choose()) {
             refuseForChunks();
+            obstacle = placement.survival().obstacle();
+            obstacleFigure = figureOf(obstacle);
             return false;
         }
         final long left = leavesHeadroom ? headroomFor(bytes) : bytes;
@@ -332,6 +354,9 @@ public final class AllocationItem extends ReservationItem {
     }
 
     private boolean choose() {
+        if (hasSurvivalRule) {
+            grant.write();
+        }
         beginExtent();
         grant.beforeChoice(placement);
         return placement.chooseExtent(grant.segments(), grant.size());
@@ -350,7 +375,7 @@ public final class AllocationItem extends ReservationItem {
      * be precomputed while the engine is idle.
      */
     void predictNext() {
-        if (isGranted()) {
+        if (isGranted() && !hasSurvivalRule) {
             speculation.expect(request);
         }
     }
@@ -369,6 +394,13 @@ public final class AllocationItem extends ReservationItem {
                 .result(result())
                 .reason(detailedReason == Reason.NONE ? reason() : detailedReason)
                 .prioritizedShareReached(isPrioritizedShareReached ? BooleanType.TRUE : BooleanType.NULL_VAL);
+        final boolean isDomainFull = reason() == Reason.SURVIVAL_DOMAIN_FULL;
+        final boolean namesRule = isDomainFull || reason() == Reason.SURVIVAL_IMPOSSIBLE;
+        target.survivalRule(namesRule ? SurvivalRule.get((short) expected()) : SurvivalRule.NULL_VAL)
+                .fullDomainNode(
+                        isDomainFull && found() != 0
+                                ? found()
+                                : ReserveForAllocationReplyEncoder.ItemsEncoder.fullDomainNodeNullValue());
         final ReserveForAllocationReplyEncoder.ItemsEncoder.ChunksEncoder encoded = target.chunksCount(granted);
         for (int i = 0; i < granted; i++) {
             encoded.next().chunk(placement.id(segments.position(i)));

@@ -6,6 +6,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LayoutTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.SpaceClass;
@@ -30,6 +31,7 @@ public final class ExtentWidths {
     private final ExtentManagerTable ems;
     private final PoolTable pools;
     private final ExtentWidthTable widths;
+    private final LayoutTable layouts;
     private final boolean[] isHeld;
 
     public ExtentWidths(final Tables tables) {
@@ -37,6 +39,7 @@ public final class ExtentWidths {
         ems = tables.ems;
         pools = tables.pools;
         widths = tables.extentWidths;
+        layouts = tables.layouts;
         isHeld = new boolean[pools.capacity() * SpaceClass.TIERS];
     }
 
@@ -45,7 +48,11 @@ public final class ExtentWidths {
      * the space kept for rebuilds. {@code slot} is the index of the grant's space version (report counter). Does
      * nothing if the width table has no row for it, which matters only when the pool is nearly full.
      */
-    void granted(final int em, final int slot, final int pool, final int tier, final int width) {
+    void granted(
+            final int em, final int slot, final int pool, final int tier, final int width, final int dataSegments) {
+        if (cluster.level() >= FeatureLevel.V0_8) {
+            layouts.granted(pool, tier, width, dataSegments, (widths.inUse(pool, tier) & 1L << width) != 0);
+        }
         final int found = widths.find(em, pool, tier);
         final int row = found == RowTable.NONE ? widths.create(em, pool, tier) : found;
         if (row == RowTable.NONE) {

@@ -187,8 +187,8 @@ public final class Grant {
      * Records that extents of {@code width} segments are now in use in the item's pool and tier, which determines the
      * space kept for rebuilds.
      */
-    void recordWidth(final ExtentWidths widths, final int width) {
-        widths.granted(em, slot, segments.pool(), SpaceClass.tier(segments.spaceClass()), width);
+    void recordWidth(final ExtentWidths widths, final int width, final int dataSegments) {
+        widths.granted(em, slot, segments.pool(), SpaceClass.tier(segments.spaceClass()), width, dataSegments);
     }
 
     /** Rolls back all of the item's grants, which restores the tables. */

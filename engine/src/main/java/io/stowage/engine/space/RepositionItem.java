@@ -30,7 +30,6 @@ import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeHealthTable;
-import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
@@ -67,7 +66,6 @@ public final class RepositionItem extends ReservationItem {
     private final RebuildWatch watch;
     private final NodeHealthTable paths;
     private final DiskTable disks;
-    private final NodeTable nodes;
     private final DomainTable domains;
     private final ExtentManagerTable ems;
     private final Troubles faults;
@@ -128,11 +126,10 @@ public final class RepositionItem extends ReservationItem {
             final Grant grant,
             final Placement placement,
             final FunnelCount funnel) {
-        super(tables.chunks, placement, funnel, grant);
+        super(tables, placement, funnel, grant);
         cluster = tables.cluster;
         paths = tables.nodeHealth;
         disks = tables.disks;
-        nodes = tables.nodes;
         domains = tables.domains;
         ems = tables.ems;
         faults = tables.faults;
@@ -194,6 +191,7 @@ public final class RepositionItem extends ReservationItem {
         segmentBytes = wantedBytes == 0 ? nominalSize.of(data) : wantedBytes;
         request.reset(poolOf(replace), spaceClass, 1, segmentBytes, protects, false);
         request.limitAsThick();
+        request.dataShards(data);
         if (takesSlots) {
             request.takeSlot(urgency);
         }
@@ -215,6 +213,7 @@ public final class RepositionItem extends ReservationItem {
         if (replace != RowTable.NONE) {
             request.exclude(replace);
             if (isMove) {
+                request.moveFrom(replace);
                 addSource(replace);
             } else if (cluster.level() >= FeatureLevel.V0_2) {
                 request.previousChunk(replace);
@@ -477,7 +476,7 @@ public final class RepositionItem extends ReservationItem {
                 refuse(ResultCode.NO_SLOT, Reason.NONE);
                 awaitAnyDestination(em, timestampMs);
             } else {
-                refuseForChunks();
+                refuseForDestination();
                 if (purpose == null || purpose == MovePurpose.EVACUATION) {
                     prefetch.recallIfBlocking(request.pool(), spaceClass, segmentBytes, timestampMs);
                 }
@@ -495,6 +494,18 @@ public final class RepositionItem extends ReservationItem {
             }
             chunks.commandAssigned(sources[0]);
             chunks.commandAssigned(destination);
+        }
+    }
+
+    private void refuseForDestination() {
+        final Reason obstacle = placement.survival().obstacle();
+        if (obstacle == Reason.SPREAD_AWAITED) {
+            refuseMove(obstacle);
+            return;
+        }
+        refuseForChunks();
+        if (obstacle != Reason.NONE) {
+            refuseForSurvival(obstacle, figureOf(obstacle));
         }
     }
 

@@ -6,6 +6,8 @@ import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
 /**
@@ -13,6 +15,7 @@ import io.stowage.engine.table.RowTable;
  */
 abstract class ReservationItem {
     final ChunkTable chunks;
+    final NodeTable nodes;
     final Placement placement;
     final FunnelCount funnel;
     final Grant grant;
@@ -22,8 +25,9 @@ abstract class ReservationItem {
     private long expected;
     private long found;
 
-    ReservationItem(final ChunkTable chunks, final Placement placement, final FunnelCount funnel, final Grant grant) {
-        this.chunks = chunks;
+    ReservationItem(final Tables tables, final Placement placement, final FunnelCount funnel, final Grant grant) {
+        chunks = tables.chunks;
+        nodes = tables.nodes;
         this.placement = placement;
         this.funnel = funnel;
         this.grant = grant;
@@ -57,6 +61,29 @@ abstract class ReservationItem {
     final void refuseForChunks() {
         grant.countFunnel(funnel, request);
         refuse(funnel.lacksDomain() ? ResultCode.NO_DOMAIN : ResultCode.NO_SPACE, Reason.NONE);
+    }
+
+    /**
+     * Replaces the refusal of {@link #refuseForChunks} with one that names the survival rule.
+     *
+     * @param obstacle {@code SURVIVAL_IMPOSSIBLE} or {@code SURVIVAL_DOMAIN_FULL}.
+     * @param figure the result of {@link #figureOf} at the time of the refusal.
+     */
+    final void refuseForSurvival(final Reason obstacle, final long figure) {
+        result = obstacle == Reason.SURVIVAL_IMPOSSIBLE ? ResultCode.NO_DOMAIN : ResultCode.NO_SPACE;
+        reason = obstacle;
+        expected = placement.survival().rule().value();
+        found = figure;
+    }
+
+    /** Returns what a refusal for the survival rule reports as found: a node of the full domain, or a domain count. */
+    final long figureOf(final Reason obstacle) {
+        if (obstacle == Reason.SURVIVAL_IMPOSSIBLE) {
+            return placement.survival().domains();
+        }
+        final int chunk =
+                obstacle == Reason.SURVIVAL_DOMAIN_FULL ? placement.survival().chunkOfFullDomain() : RowTable.NONE;
+        return chunk == RowTable.NONE ? 0 : Integer.toUnsignedLong(nodes.id(chunks.node(chunk)));
     }
 
     final void refuse(final ResultCode code, final Reason why) {

@@ -56,6 +56,7 @@ public final class Tables implements AutoCloseable {
     public final NodeCopyTable nodeCopies;
     public final QuotaTable quotas;
     public final ExtentWidthTable extentWidths;
+    public final LayoutTable layouts;
     public final SteeringTable steering;
     public final PlanTable plan;
     public final NodeHealthTable nodeHealth;
@@ -106,6 +107,7 @@ public final class Tables implements AutoCloseable {
         nodeCopies = new NodeCopyTable(memory, limit.nodes());
         quotas = new QuotaTable(memory, limit.extentManagers() + limit.chunks() * QUOTAS_PER_CHUNK);
         extentWidths = new ExtentWidthTable(memory, widthRows(limit), limit.pools());
+        layouts = new LayoutTable(memory, limit.pools());
         steering = new SteeringTable(memory);
         plan = new PlanTable(memory, limit.chunks());
         nodeHealth = new NodeHealthTable(memory, limit.nodes());
@@ -152,7 +154,8 @@ public final class Tables implements AutoCloseable {
                                 unexplained,
                                 shortfalls,
                                 nodeCopies,
-                                poolConfig))
+                                poolConfig,
+                                layouts))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(
@@ -237,6 +240,7 @@ public final class Tables implements AutoCloseable {
         other.nodeHealth.trimTo(other.nodes.highWater());
         other.nodeCopies.trimTo(other.nodes.highWater());
         other.poolConfig.trimTo(other.pools.highWater());
+        other.layouts.trimTo(other.pools.highWater());
         other.stopNodes.trimTo(other.nodes.highWater());
         final String tooLow = Stream.of(
                         tooLow("nodes", nodes, other.nodes),

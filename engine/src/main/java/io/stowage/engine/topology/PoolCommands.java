@@ -10,6 +10,7 @@ import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LayoutTable;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.PoolConfigTable;
 import io.stowage.engine.state.PoolTable;
@@ -25,6 +26,7 @@ public final class PoolCommands {
     private final ClusterTable cluster;
     private final PoolTable pools;
     private final PoolConfigTable overrides;
+    private final LayoutTable layouts;
     private final Replies replies;
     private final UnsafeBuffer trimmed = new UnsafeBuffer(new byte[Names.LENGTH]);
     private final CreatePoolDecoder createPool = new CreatePoolDecoder();
@@ -35,6 +37,7 @@ public final class PoolCommands {
         cluster = tables.cluster;
         pools = tables.pools;
         overrides = tables.poolConfig;
+        layouts = tables.layouts;
         this.replies = replies;
     }
 
@@ -96,6 +99,7 @@ public final class PoolCommands {
             replies.send(command, ResultCode.CONFLICT, Reason.BAD_VALUE, 0, removePool.pool());
         } else {
             overrides.clearRow(pool);
+            layouts.clearRow(pool);
             pools.remove(pool);
             replies.send(command, ResultCode.OK);
         }

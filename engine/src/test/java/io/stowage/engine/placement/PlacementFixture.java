@@ -279,6 +279,57 @@ final class PlacementFixture implements AutoCloseable {
                 .destination();
     }
 
+    /** The answer to a request to rebuild or move a segment. The destination is 0 if it was refused. */
+    record Repositioned(int destination, ResultCode result, Reason reason) {}
+
+    /** Requests a rebuild or move of the segment on chunk {@code from}, whose siblings are the extent's existing ones. */
+    Repositioned reposition(
+            final RepositionKind kind, final MoveGoal goal, final AllocationSpec extent, final int from) {
+        final ReserveForRepositionWriter reposition = local.reposition(em(EM), 1, kind);
+        reposition
+                .item(0, from)
+                .segmentBytes(extent.bytes())
+                .preferZone(extent.preferredZone())
+                .replicas((short) extent.replicas())
+                .ecData((short) extent.data())
+                .ecParity((short) extent.parity())
+                .goal(goal)
+                .redundancyLeft((short) 1);
+        extent.existing().forEach(reposition::source);
+        local.submit(reposition.encodedLength());
+        final ReserveForRepositionReplyDecoder.ItemsDecoder item =
+                local.reply(new ReserveForRepositionReplyDecoder()).items().next();
+        return new Repositioned((int) item.destination(), item.result(), item.reason());
+    }
+
+    /** Returns the indexes of the prefetched placements that the engine rejects. */
+    List<Integer> rejected(final AllocationSpec extent, final long segmentBytes, final List<Integer> chunks) {
+        final PlacementCheckQueryEncoder query = local.begin(new PlacementCheckQueryEncoder(), em(EM))
+                .segmentBytes(segmentBytes)
+                .pool(0)
+                .preferZone(extent.preferredZone())
+                .localNode(0)
+                .segments((short) extent.segments())
+                .ecData((short) extent.data())
+                .tier(Tier.CAPACITY)
+                .provision(Provision.THICK)
+                .priority(Priority.NORMAL);
+        final PlacementCheckQueryEncoder.ChunksEncoder rows = query.chunksCount(chunks.size());
+        chunks.forEach(chunk -> rows.next().chunk(chunk));
+        local.require(local.submit(query.encodedLength()));
+        final List<Integer> rejected = new ArrayList<>();
+        local.reply(new PlacementCheckReplyDecoder()).rejected().forEach(row -> rejected.add(row.placement()));
+        return rejected;
+    }
+
+    /** Returns the free space for new data that the first pool shows. */
+    long newBytes() {
+        return query(new HeadroomQueryEncoder(), query -> query.after(0).pageSize(0), new HeadroomReplyDecoder())
+                .rows()
+                .next()
+                .newBytes();
+    }
+
     /** Frees the destinations that {@link #rebuild} reserved. */
     void freeDestinations(final AllocationSpec extent, final List<Integer> destinations) {
         final FreeWriter free = local.free(em(EM), true, 1, 0, extent.bytes());

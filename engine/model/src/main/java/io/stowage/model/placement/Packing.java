@@ -1,6 +1,7 @@
 package io.stowage.model.placement;
 
 import java.util.Collection;
+import java.util.List;
 
 /** Computes how many extents fit on hosts of unequal sizes if no two segments of an extent share a host. */
 final class Packing {
@@ -18,6 +19,30 @@ final class Packing {
         while (least < most) {
             final long tried = least + (most - least + 1) / 2;
             if (cappedSum(hosts, tried) >= tried * width) {
+                least = tried;
+            } else {
+                most = tried - 1;
+            }
+        }
+        return least;
+    }
+
+    /**
+     * Returns how many extents fit if a domain may also hold only {@code limit} segments of each. A domain then adds at
+     * most {@code limit * n} to the sum.
+     *
+     * @param domains the sizes of each domain's hosts.
+     */
+    static long extents(final List<List<Long>> domains, final int width, final int limit) {
+        long least = 0;
+        long most = extents(domains.stream().flatMap(List::stream).toList(), width);
+        while (least < most) {
+            final long tried = least + (most - least + 1) / 2;
+            final long places = domains.stream()
+                    .map(hosts -> hosts.stream().mapToLong(Long::longValue).toArray())
+                    .mapToLong(hosts -> Math.min(limit * tried, cappedSum(hosts, tried)))
+                    .sum();
+            if (places >= tried * width) {
                 least = tried;
             } else {
                 most = tried - 1;

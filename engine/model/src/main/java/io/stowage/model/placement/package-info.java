@@ -15,6 +15,9 @@
  * <p>In addition, {@link io.stowage.model.placement.HeadroomRules} limits how far new data may fill the pool, and
  * {@link io.stowage.model.placement.MoveRules} replaces steps 2 to 4 for a segment that is moved.
  *
+ * <p>In a pool with the survival rule, {@link io.stowage.model.placement.SurvivalRules} narrows step 1, and for most
+ * new extents replaces step 2.
+ *
  * <p>{@code io.stowage.engine.placement} reaches the same result without scanning all chunks. {@code PlacementStepsTest},
  * {@code PlacementPropertyTest} and the simulator check it against this model. Neither depends on the other.
  */
