@@ -396,7 +396,7 @@ public final class AllocationItem extends ReservationItem {
                 .prioritizedShareReached(isPrioritizedShareReached ? BooleanType.TRUE : BooleanType.NULL_VAL);
         final boolean isDomainFull = reason() == Reason.SURVIVAL_DOMAIN_FULL;
         final boolean namesRule = isDomainFull || reason() == Reason.SURVIVAL_IMPOSSIBLE;
-        target.survivalRule(namesRule ? SurvivalRule.get((short) expected()) : SurvivalRule.NULL_VAL)
+        target.survivalRule(namesRule ? SurvivalRule.get((short) expected()) : SurvivalRule.NONE)
                 .fullDomainNode(
                         isDomainFull && found() != 0
                                 ? found()
