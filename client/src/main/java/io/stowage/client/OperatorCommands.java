@@ -46,6 +46,7 @@ import io.stowage.codecs.RemoveNodeEncoder;
 import io.stowage.codecs.RemovePoolEncoder;
 import io.stowage.codecs.RenameNodeEncoder;
 import io.stowage.codecs.ReservationsQueryEncoder;
+import io.stowage.codecs.ResetPoolConfigEncoder;
 import io.stowage.codecs.RevocationKind;
 import io.stowage.codecs.RevokeEncoder;
 import io.stowage.codecs.SetConfigEncoder;
@@ -598,11 +599,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long configurePool(final int pool, final ConfigKey key, final long value) {
-        return send(begin(new SetPoolConfigEncoder())
-                .value(value)
-                .pool(pool)
-                .key(key)
-                .reset(BooleanType.FALSE));
+        return send(begin(new SetPoolConfigEncoder()).value(value).pool(pool).key(key));
     }
 
     /**
@@ -613,7 +610,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long resetPoolConfig(final int pool, final ConfigKey key) {
-        return send(begin(new SetPoolConfigEncoder()).pool(pool).key(key).reset(BooleanType.TRUE));
+        return send(begin(new ResetPoolConfigEncoder()).pool(pool).key(key));
     }
 
     /**

@@ -1145,12 +1145,16 @@
     <field name="em" id="2" type="uint32" description="Extent manager id"/>
     <field name="segments" id="3" type="int64" description="Number of missing segments, as in the fault TABLE_INCOMPLETE; any other number is refused"/>
   </sbe:message>
-  <sbe:message name="SetPoolConfig" id="92" sinceVersion="8" description="Gives a pool its own value of a cluster setting, or removes that override. Idempotent. Needs feature level 8">
+  <sbe:message name="SetPoolConfig" id="92" sinceVersion="8" description="Gives a pool its own value of a cluster setting. Idempotent. Needs feature level 8">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
-    <field name="value" id="2" type="int64" description="The pool's value, in the unit of the key; ignored with reset"/>
+    <field name="value" id="2" type="int64" description="The pool's value, in the unit of the key"/>
     <field name="pool" id="3" type="uint32" description="Pool id"/>
     <field name="key" id="4" type="ConfigKey" description="Key"/>
-    <field name="reset" id="5" type="BooleanType" description="Remove the override instead, so that the cluster's value applies"/>
+  </sbe:message>
+  <sbe:message name="ResetPoolConfig" id="93" sinceVersion="8" description="Removes a pool's own value of a setting, so that the cluster's applies. Idempotent. Needs feature level 8">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="pool" id="2" type="uint32" description="Pool id"/>
+    <field name="key" id="3" type="ConfigKey" description="Key"/>
   </sbe:message>
 
   <!-- Members of a cluster: in its replicated log, but not in the state or the journal. -->

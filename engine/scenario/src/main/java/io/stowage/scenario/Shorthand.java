@@ -75,6 +75,8 @@ final class Shorthand {
             "CreatePool.name",
             "RemovePool.pool",
             "MoveChunk.pool",
+            "SetPoolConfig.pool",
+            "ResetPoolConfig.pool",
             "HoldCapability.capabilities",
             "LeaseOwnerQuery.segments",
             "PlacementCheckQuery.chunks",

@@ -27,6 +27,7 @@ import io.stowage.codecs.RemoveEmDecoder;
 import io.stowage.codecs.RemoveNodeDecoder;
 import io.stowage.codecs.RemovePoolDecoder;
 import io.stowage.codecs.RenameNodeDecoder;
+import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
@@ -64,6 +65,7 @@ final class CommandDetails {
         for (final MessageDecoderFlyweight decoder : List.of(
                 new SetConfigDecoder(),
                 new SetPoolConfigDecoder(),
+                new ResetPoolConfigDecoder(),
                 new RegisterNodeDecoder(),
                 new MoveNodeDecoder(),
                 new RenameNodeDecoder(),
@@ -217,6 +219,7 @@ final class CommandDetails {
                 constant("reinstate", command.reinstate());
             }
             case SetPoolConfigDecoder.TEMPLATE_ID -> setPoolConfig((SetPoolConfigDecoder) decoder);
+            case ResetPoolConfigDecoder.TEMPLATE_ID -> resetPoolConfig((ResetPoolConfigDecoder) decoder);
             case AcceptLossDecoder.TEMPLATE_ID -> acceptLoss((AcceptLossDecoder) decoder);
             case AcceptTableDecoder.TEMPLATE_ID -> acceptTable((AcceptTableDecoder) decoder);
             default -> {}
@@ -293,11 +296,14 @@ final class CommandDetails {
         if (tables.cluster.level() >= FeatureLevel.V0_8) {
             pool(command.pool());
             constant("key", asKnownToAllMembers(command.key()));
-            if (command.reset() == BooleanType.TRUE) {
-                constant("reset", command.reset());
-            } else {
-                out.field("value").number(command.value());
-            }
+            out.field("value").number(command.value());
+        }
+    }
+
+    private void resetPoolConfig(final ResetPoolConfigDecoder command) {
+        if (tables.cluster.level() >= FeatureLevel.V0_8) {
+            pool(command.pool());
+            constant("key", asKnownToAllMembers(command.key()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.stowage.codecs.ClusterStartDecoder;
 import io.stowage.codecs.RaiseChunkIdsDecoder;
 import io.stowage.codecs.RaiseLevelDecoder;
 import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
@@ -37,6 +38,7 @@ public final class ClusterCommands {
     private final SetLicenceDecoder setLicence = new SetLicenceDecoder();
     private final SetConfigDecoder setConfig = new SetConfigDecoder();
     private final SetPoolConfigDecoder setPoolConfig = new SetPoolConfigDecoder();
+    private final ResetPoolConfigDecoder resetPoolConfig = new ResetPoolConfigDecoder();
     private final RaiseLevelDecoder raiseLevel = new RaiseLevelDecoder();
     private final RaiseChunkIdsDecoder raiseChunkIds = new RaiseChunkIdsDecoder();
 
@@ -120,25 +122,44 @@ public final class ClusterCommands {
         }
     }
 
-    /** Sets or removes a pool's override of a setting. An override that equals the cluster's value is kept. */
+    /** Gives a pool its own value of a setting. It is kept even if it equals the cluster's. */
     public void setPoolConfig(final CommandContext command) {
         setPoolConfig.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
-        final Setting setting = findSetting(command, setPoolConfig.keyRaw());
-        if (setting == null) {
+        final Setting setting = findPerPoolSetting(command, setPoolConfig.keyRaw());
+        if (setting != null && isInRange(command, setting, setPoolConfig.value())) {
+            override(command, setPoolConfig.pool(), setting, setPoolConfig.value());
+        }
+    }
+
+    /** Removes a pool's own value of a setting, if it has one. */
+    public void resetPoolConfig(final CommandContext command) {
+        resetPoolConfig.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        final Setting setting = findPerPoolSetting(command, resetPoolConfig.keyRaw());
+        if (setting != null) {
+            override(command, resetPoolConfig.pool(), setting, PoolConfigTable.NO_OVERRIDE);
+        }
+    }
+
+    private void override(final CommandContext command, final long poolId, final Setting setting, final long value) {
+        final int pool = tables.pools.findById((int) poolId);
+        if (pool == RowTable.NONE) {
+            replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_POOL, 0, poolId);
             return;
         }
-        final int pool = tables.pools.findById((int) setPoolConfig.pool());
-        final boolean isReset = CommandContext.isTrue(setPoolConfig.reset());
-        if (!setting.isPerPool()) {
-            replies.send(command, ResultCode.MALFORMED, Reason.CLUSTER_WIDE_SETTING, 0, setPoolConfig.keyRaw());
-        } else if (pool == RowTable.NONE) {
-            replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_POOL, 0, setPoolConfig.pool());
-        } else if (isReset || isInRange(command, setting, setPoolConfig.value())) {
-            final long before = config.value(setting, pool);
-            tables.poolConfig.set(pool, setting, isReset ? PoolConfigTable.NO_OVERRIDE : setPoolConfig.value());
-            follow(setting, before != config.value(setting, pool));
-            replies.send(command, ResultCode.OK);
+        final long before = config.value(setting, pool);
+        tables.poolConfig.set(pool, setting, value);
+        follow(setting, before != config.value(setting, pool));
+        replies.send(command, ResultCode.OK);
+    }
+
+    /** Returns the setting with this code if a pool can override it. Otherwise refuses the command and returns null. */
+    private @Nullable Setting findPerPoolSetting(final CommandContext command, final int code) {
+        final Setting setting = findSetting(command, code);
+        if (setting != null && !setting.isPerPool()) {
+            replies.send(command, ResultCode.MALFORMED, Reason.CLUSTER_WIDE_SETTING, 0, code);
+            return null;
         }
+        return setting;
     }
 
     /** Returns the setting with this code, or refuses the command and returns null. */

@@ -48,6 +48,7 @@ import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.ReportSpreadDecoder;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
+import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.SessionClosedDecoder;
@@ -511,6 +512,7 @@ public final class CommandDispatcher {
             case AcceptTableDecoder.TEMPLATE_ID -> tableCommands.accept(command);
             case AcceptLossDecoder.TEMPLATE_ID -> tableCommands.acceptLoss(command);
             case SetPoolConfigDecoder.TEMPLATE_ID -> clusterCommands.setPoolConfig(command);
+            case ResetPoolConfigDecoder.TEMPLATE_ID -> clusterCommands.resetPoolConfig(command);
             case ReportFindingsDecoder.TEMPLATE_ID -> findingCommands.report(command);
             default -> onBalanceCommand(command, templateId);
         }

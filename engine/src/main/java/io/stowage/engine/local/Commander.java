@@ -23,6 +23,7 @@ import io.stowage.codecs.ReportSpaceEndEncoder;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
+import io.stowage.codecs.ResetPoolConfigEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SetConfigEncoder;
 import io.stowage.codecs.SetPoolConfigEncoder;
@@ -231,17 +232,13 @@ public abstract class Commander {
                 .value(value)
                 .pool(pool)
                 .key(key)
-                .reset(BooleanType.FALSE)
                 .encodedLength());
     }
 
     /** Removes the override of a setting from the pool with this ID. */
     public final ResultCode resetOverride(final Sender sender, final int pool, final ConfigKey key) {
-        return submit(begin(new SetPoolConfigEncoder(), sender)
-                .pool(pool)
-                .key(key)
-                .reset(BooleanType.TRUE)
-                .encodedLength());
+        return submit(
+                begin(new ResetPoolConfigEncoder(), sender).pool(pool).key(key).encodedLength());
     }
 
     /** Registers a node; the brick may be empty. */

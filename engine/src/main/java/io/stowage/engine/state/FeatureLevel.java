@@ -11,6 +11,7 @@ import io.stowage.codecs.RegisterNodeDecoder;
 import io.stowage.codecs.RemoveChunksDecoder;
 import io.stowage.codecs.ReportFindingsDecoder;
 import io.stowage.codecs.ReportSpreadDecoder;
+import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetPoolConfigDecoder;
@@ -193,7 +194,7 @@ public final class FeatureLevel {
             case CheckTableDecoder.TEMPLATE_ID, ReportFindingsDecoder.TEMPLATE_ID, AcceptTableDecoder.TEMPLATE_ID ->
                 V0_6;
             case AcceptLossDecoder.TEMPLATE_ID -> V0_7;
-            case SetPoolConfigDecoder.TEMPLATE_ID -> V0_8;
+            case SetPoolConfigDecoder.TEMPLATE_ID, ResetPoolConfigDecoder.TEMPLATE_ID -> V0_8;
             default -> V0_1;
         };
     }

@@ -59,7 +59,7 @@ class PermissionsTest {
                             + " reportSpaceRows reportSpaceEnd spaceDelta updateProvision removeExtents endRepositions reportSpread checkTable reportFindings checkStop",
             Role.OPERATOR,
                     "moveNode removeNode renameNode removeChunk removeChunks cancelRemoval completeRemoval isolate createPool removePool moveChunk"
-                            + " removeEm pauseRebalance rebalanceWindow declareLost holdCapability setConfig setPoolConfig leaveOutOfBalance revoke acceptTable acceptLoss");
+                            + " removeEm pauseRebalance rebalanceWindow declareLost holdCapability setConfig setPoolConfig resetPoolConfig leaveOutOfBalance revoke acceptTable acceptLoss");
 
     /** What the agent of 10.0.1.1 must not do to node 10.0.1.2 and its chunk 902. */
     private static final String FOR_ANOTHER_NODE = """
