@@ -196,9 +196,9 @@ final class GrantCheck {
                     nodeLimits.onGranted(number, ends, wanted.key(destination), modelRequest.segmentBytes(), chunks);
                     ends.add(destination);
                     if (!recovers) {
-                        moves.requireShare(model.settings(), ends);
+                        moves.requireShare(cluster(chunks), ends);
                     }
-                    takeSlots(em, version, number, ends);
+                    takeSlots(em, version, number, ends, chunks);
                 }
                 case NO_SLOT -> requireFull(wanted, chunks, chunk -> mayRefuse(chunk, recovers, chunks));
                 case LICENCE_EXCEEDED ->
@@ -218,9 +218,14 @@ final class GrantCheck {
         }
     }
 
-    private void takeSlots(final int em, final long version, final long number, final List<Integer> ends) {
+    private void takeSlots(
+            final int em,
+            final long version,
+            final long number,
+            final List<Integer> ends,
+            final Map<Integer, EngineView.ChunkRow> chunks) {
         for (final int chunk : ends) {
-            if (isFull(chunk)) {
+            if (isFull(chunk, chunks)) {
                 throw new InvariantBroken(
                         "S4",
                         "reposition " + number + " over " + ends + " takes a slot that chunk " + chunk + " lacks");
@@ -229,8 +234,10 @@ final class GrantCheck {
         slots.granted(number, em, version, ends);
     }
 
-    private boolean isFull(final int chunk) {
-        return slots.held(chunk) >= model.settings().value(ConfigKey.REPOSITION_LIMIT_PER_CHUNK);
+    private boolean isFull(final int chunk, final Map<Integer, EngineView.ChunkRow> chunks) {
+        final EngineView.ChunkRow row = chunks.get(chunk);
+        return row != null
+                && slots.held(chunk) >= model.settings().ofPool(row.pool()).value(ConfigKey.REPOSITION_LIMIT_PER_CHUNK);
     }
 
     /**
@@ -238,7 +245,7 @@ final class GrantCheck {
      * any running copy suffices, because moves yield to waiting rebuilds, which the model does not track.
      */
     private boolean mayRefuse(final int chunk, final boolean recovers, final Map<Integer, EngineView.ChunkRow> chunks) {
-        return (recovers ? isFull(chunk) : slots.held(chunk) > 0)
+        return (recovers ? isFull(chunk, chunks) : slots.held(chunk) > 0)
                 || nodeLimits.mayRefuse(chunk, false, chunks)
                 || nodeLimits.mayRefuse(chunk, true, chunks);
     }
@@ -293,7 +300,7 @@ final class GrantCheck {
             final PreferenceRules preferences = new PreferenceRules(cluster, modelRequest, placed);
             // A copy must go to a chunk with a free slot, so preferences are checked only if slots do not restrict the
             // choice.
-            final Predicate<Integer> isBusy = id -> isFull(id) || nodeLimits.mayRefuse(id, true, chunks);
+            final Predicate<Integer> isBusy = id -> isFull(id, chunks) || nodeLimits.mayRefuse(id, true, chunks);
             if (!isMove && preferences.isRebuiltOnPreferredChunk(feasible) && !isBusy.test(wanted.prefer())) {
                 if (chunk != wanted.prefer()) {
                     throw wrongGrant(chunk, locations, "it could be refreshed in place", wanted);

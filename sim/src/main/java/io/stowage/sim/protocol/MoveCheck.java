@@ -64,8 +64,10 @@ record MoveCheck(SlotModel slots) {
      * Checks that each of a move's source and destination chunks, {@code ends}, runs fewer copies than the concurrency
      * limit for moves. Call this before the new move is counted.
      */
-    void requireShare(final Settings settings, final List<Integer> ends) {
+    void requireShare(final Cluster cluster, final List<Integer> ends) {
         for (final int chunk : ends) {
+            final Settings settings =
+                    cluster.settings().ofPool(cluster.chunk(chunk).pool());
             if (slots.held(chunk) >= settings.value(ConfigKey.MOVE_SLOTS_PER_CHUNK)) {
                 throw new InvariantBroken(
                         "S4", "a move over " + ends + " takes more than the share of moves at chunk " + chunk);

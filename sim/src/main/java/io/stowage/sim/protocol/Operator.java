@@ -41,17 +41,20 @@ final class Operator {
     private final List<SimulatedExtentManager> ems;
     private final ScenarioRunner runner;
     private final boolean capsCopies;
+    private final boolean overridesSettings;
     private long acts;
 
     Operator(
             final World world,
             final SimulatedServer server,
             final List<SimulatedExtentManager> ems,
-            final boolean capsCopies) {
+            final boolean capsCopies,
+            final boolean overridesSettings) {
         this.world = world;
         this.server = server;
         this.ems = ems;
         this.capsCopies = capsCopies;
+        this.overridesSettings = overridesSettings;
         runner = new ScenarioRunner(new DirectTarget(world, server));
     }
 
@@ -74,6 +77,9 @@ final class Operator {
             changeConfig();
         }
         run("{\"command\":\"createPool\",\"name\":\"" + POOL + "\"}");
+        for (int i = 0; overridesSettings && i < 4; i++) {
+            changeOverride();
+        }
     }
 
     /**
@@ -112,6 +118,9 @@ final class Operator {
             case 6, 7 -> {
                 if (world.allows(OperatorEffects.CONFIG_CHANGED)) {
                     changeConfig();
+                    if (overridesSettings) {
+                        changeOverride();
+                    }
                 }
             }
             case 8 -> changeLicence();
@@ -206,6 +215,27 @@ final class Operator {
             case 11 -> config("PLACEMENT_CHOICES", world.between(1, 8));
             default -> config("OVERSUBSCRIPTION_PPM", 1_000_000 + world.below(3_000_000));
         }
+    }
+
+    private void changeOverride() {
+        switch (world.below(7)) {
+            case 0 -> overrideOrReset("THIN_WATERMARK_PPM", 500_000 + world.below(500_000));
+            case 1 -> overrideOrReset("OVERSUBSCRIPTION_PPM", 1_000_000 + world.below(3_000_000));
+            case 2 -> overrideOrReset("HIGH_WATER_PPM", 500_000 + world.below(500_000));
+            case 3 -> overrideOrReset("REBUILD_HEADROOM", world.chance(400) ? 0 : world.below(5));
+            case 4 -> overrideOrReset("REBUILD_HEADROOM_MAX_PPM", world.chance(400) ? 0 : world.below(500_000));
+            case 5 -> overrideOrReset("REPOSITION_LIMIT_PER_CHUNK", world.between(2, 6));
+            default -> overrideOrReset("MOVE_SLOTS_PER_CHUNK", world.between(1, 3));
+        }
+    }
+
+    /** Gives a random pool its own value, or sometimes removes the one that it has. */
+    private void overrideOrReset(final String key, final long value) {
+        final String fields = "\"pool\":" + (1 + world.below(POOLS)) + ",\"key\":\"" + key + '"';
+        run(
+                world.chance(300)
+                        ? "{\"command\":\"resetPoolConfig\"," + fields + '}'
+                        : "{\"command\":\"setPoolConfig\"," + fields + ",\"value\":" + value + '}');
     }
 
     /**

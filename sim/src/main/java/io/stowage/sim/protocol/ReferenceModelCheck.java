@@ -21,9 +21,11 @@ import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
+import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
+import io.stowage.codecs.SetPoolConfigDecoder;
 import io.stowage.codecs.SpaceDeltaDecoder;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.UpdateProvisionDecoder;
@@ -195,6 +197,14 @@ final class ReferenceModelCheck {
                 final long value = config.value();
                 model.configure(config.key(), value);
                 grantCheck.nodeLimits().onCap(model.settings().value(ConfigKey.COPY_BYTES_PER_SECOND_PER_NODE));
+            }
+            case SetPoolConfigDecoder.TEMPLATE_ID -> {
+                final SetPoolConfigDecoder config = new SetPoolConfigDecoder().wrapAndApplyHeader(buffer, 0, header);
+                model.override((int) config.pool(), config.key(), config.value());
+            }
+            case ResetPoolConfigDecoder.TEMPLATE_ID -> {
+                final ResetPoolConfigDecoder reset = new ResetPoolConfigDecoder().wrapAndApplyHeader(buffer, 0, header);
+                model.resetOverride((int) reset.pool(), reset.key());
             }
             default -> {
                 topology.onAccepted(templateId, buffer, reply);

@@ -43,6 +43,9 @@ public final class Simulation implements AutoCloseable {
     /** Every fourth seed limits the copies of each node. The others run more copies, which tests the accounting. */
     private static final int SEEDS_PER_LIMITED_ONE = 4;
 
+    /** In every second seed, pools override settings. */
+    private static final int SEEDS_PER_OVERRIDING_ONE = 2;
+
     /** A link that is so slow that two copies usually fill it. */
     private static final long SLOW_LINK_MEGABITS = 100;
 
@@ -74,7 +77,7 @@ public final class Simulation implements AutoCloseable {
         if (world.drawAndCountFault("started afresh", 300)) {
             server.startAfresh(1 + world.below(options.ems()), 1);
         }
-        operator = new Operator(world, server, ems, limitsNodes);
+        operator = new Operator(world, server, ems, limitsNodes, options.seed() % SEEDS_PER_OVERRIDING_ONE == 0);
         hostile = new HostileClient(world, server, fleet, ems);
         truth = new GroundTruth(fleet, ems, grants);
     }

@@ -9,10 +9,12 @@ import io.stowage.codecs.MoveChunkDecoder;
 import io.stowage.codecs.MoveNodeDecoder;
 import io.stowage.codecs.RemoveChunkDecoder;
 import io.stowage.codecs.RemoveEmDecoder;
+import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
+import io.stowage.codecs.SetPoolConfigDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -53,7 +55,8 @@ public final class OperatorEffects {
             case MaintenanceDecoder.TEMPLATE_ID -> world.faults.add(MAINTENANCE);
             case IsolateDecoder.TEMPLATE_ID -> world.faults.add(ISOLATION);
             case DeclareLostDecoder.TEMPLATE_ID -> world.faults.add(DECLARED_LOST);
-            case SetConfigDecoder.TEMPLATE_ID -> world.faults.add(CONFIG_CHANGED);
+            case SetConfigDecoder.TEMPLATE_ID, SetPoolConfigDecoder.TEMPLATE_ID, ResetPoolConfigDecoder.TEMPLATE_ID ->
+                world.faults.add(CONFIG_CHANGED);
             case SetMemberListDecoder.TEMPLATE_ID -> world.faults.add(MEMBERS_MOVED);
             case SetLicenceDecoder.TEMPLATE_ID -> world.faults.add(LICENCE_CHANGED);
             case CompleteRemovalDecoder.TEMPLATE_ID -> {
