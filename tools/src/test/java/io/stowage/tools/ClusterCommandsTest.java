@@ -304,7 +304,8 @@ class ClusterCommandsTest {
         server.run("config", "set", "high-water-ppm", "80%").text();
 
         assertThat(server.run("config", "describe", "high-water-ppm").text())
-                .startsWith("HIGH_WATER_PPM, a setting of the whole cluster\nmeaning   Share of a chunk up to which")
+                .startsWith(
+                        "HIGH_WATER_PPM, a cluster setting that a pool can override\nmeaning   Share of a chunk up to which")
                 .contains("value     80 % (changed)\ndefault   90 %\nrange     0 % to 100 %\n");
         assertThat(server.run("config", "reset", "HIGH_WATER_PPM").text()).isEqualTo("HIGH_WATER_PPM is 90 % again\n");
         assertThat(server.run("config", "describe", "HIGH_WATER_PPM").text()).contains("value     90 % (the default)");
@@ -596,8 +597,8 @@ class ClusterCommandsTest {
         assertThat(refused.errorLine(ExitCode.FAILED))
                 .startsWith("stowage: nothing was reserved, NO_SPACE: after the preceding extents, an extent needs 128"
                         + " GiB, but new data may use only 76.8 GiB more (51.2 GiB short); the rest ")
-                .contains("is reserved for rebuilds; free or add space, or lower REBUILD_HEADROOM_MAX_PPM or"
-                        + " REBUILD_HEADROOM; the 22 extents of a request are granted all or nothing");
+                .contains("is reserved for rebuilds; free or add space, or lower REBUILD_HEADROOM_MAX_PPM (AUTO) or"
+                        + " REBUILD_HEADROOM (CHUNK); the 22 extents of a request are granted all or nothing");
     }
 
     @Test

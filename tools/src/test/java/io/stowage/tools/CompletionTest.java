@@ -31,6 +31,8 @@ class CompletionTest {
             stowage config describe server.en | server.endpoint
             stowage config set REBUILD        | REBUILD_HEADROOM REBUILD_HEADROOM_MAX_PPM
             stowage config set MIN_SPREAD NOD | NODE
+            stowage config set SURVIVE_LOSS_OF ZO | ZONE
+            stowage config reset --po         | --pool
             stowage serve -D server.en        | server.endpoint=
             stowage chunk list --sort cap     | capacity
             stowage node list --state LO      | LOST

@@ -313,6 +313,38 @@ class ExplainCommandTest {
     }
 
     @Test
+    void shouldSuggestChangingThePoolsOwnValueIfItHasOne() throws IOException {
+        final String refused = NEWEST_LEVEL
+                + cluster(4, GIB)
+                + override("REBUILD_HEADROOM_MAX_PPM", 100_000)
+                + reserve(1, item(3, 153, 16, ""))
+                + reserve(2, item(3, 1, 16, ""));
+
+        assertThat(explain(refused, "--json").json().findValuesAsString("command"))
+                .contains(
+                        "stowage config set REBUILD_HEADROOM_MAX_PPM 9% --pool default",
+                        "stowage config set REBUILD_HEADROOM NONE");
+    }
+
+    @Test
+    void shouldShowThePoolsOwnLimits() throws IOException {
+        final String before = NEWEST_LEVEL
+                + cluster(4, GIB)
+                + override("HIGH_WATER_PPM", 700_000)
+                + override("THIN_WATERMARK_PPM", 10_000);
+        final String item = item(3, 1, 16, "");
+
+        assertThat(explain(before + reserve(1, item), "--json").text()).contains("high-water mark of 70 %");
+        assertThat(explain(before + reserve(1, item.replace("THICK", "THIN")), "--json")
+                        .text())
+                .contains("thin watermark of 1 %");
+    }
+
+    private static String override(final String key, final long value) {
+        return set(key, value).replace("\"setConfig\"", "\"setPoolConfig\",\"pool\":1");
+    }
+
+    @Test
     void shouldExplainAnInvalidRequest() throws IOException {
         assertThat(explain(small() + reserve(1, item(3, 1, 16, ",\"pool\":9"))).text())
                 .contains("CONFLICT / UNKNOWN_POOL", "there is no pool 9; the pools are 1 default");

@@ -84,6 +84,9 @@ class TlsParityTest {
             config show
             config describe HIGH_WATER_PPM
             pool create spare
+            config set HIGH_WATER_PPM 80% --pool spare
+            config show --pool spare
+            config reset HIGH_WATER_PPM --pool spare
             pool list
             node register 10.0.0.9 --name n9 --zone z --rack r
             chunk register 10.0.0.9:10201

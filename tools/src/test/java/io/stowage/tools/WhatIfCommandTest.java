@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,51 @@ class WhatIfCommandTest {
                 .get("CAPACITY")
                 .get("allocatedBytes")
                 .longValue();
+    }
+
+    @Test
+    void shouldTryAnOverrideFromWhenItsPoolExistsAndKeepTheRecordedOnes() throws IOException {
+        ScenarioJournal.writeAtNewestLevel(
+                directory.resolve("history"),
+                cluster() + """
+                {"command":"createPool","name":"fast"}
+                {"command":"moveChunk","chunk":1,"pool":2}
+                {"command":"setPoolConfig","pool":2,"key":"THIN_WATERMARK_PPM","value":800000}
+                """ + reserve(1, 16, ",\"pool\":2").replace("THICK", "THIN"));
+
+        assertThat(allocations(whatIf("--set", "THIN_WATERMARK_PPM=10%"))).containsExactly("OK", "OK");
+        final JsonNode tried = whatIf("--set", "fast:THIN_WATERMARK_PPM=10%");
+        assertThat(allocations(tried)).containsExactly("OK", "NO_SPACE");
+        assertThat(tried.get("settingsLeftOut").intValue()).isEqualTo(1);
+        assertThat(whatIfFailure("slow:THIN_WATERMARK_PPM=10%")).contains("the history has no pool 'slow'");
+    }
+
+    @Test
+    void shouldApplyASettingOfALaterFeatureLevelOnceTheHistoryReachesIt() throws IOException {
+        ScenarioJournal.writeAtNewestLevel(
+                directory.resolve("history"), cluster() + set("REBUILD_HEADROOM", 1) + reserve(1, 168, ""));
+
+        // Under this cap, a whole chunk of the six stays free instead of 10 %.
+        assertThat(allocations(whatIf("--set", "REBUILD_HEADROOM_MAX_PPM=50%"))).containsExactly("OK", "NO_SPACE");
+    }
+
+    @Test
+    void shouldRefuseASettingThatTheHistoryNeverHad() throws IOException {
+        ScenarioJournal.write(directory.resolve("history"), cluster());
+
+        assertThat(whatIfFailure("SURVIVE_LOSS_OF=RACK")).contains("ends at feature level 1");
+    }
+
+    /** Returns the result of the only allocation, as recorded and in the what-if run. */
+    private static List<String> allocations(final JsonNode comparison) {
+        return Stream.of("asItWas", "whatIf")
+                .flatMap(run -> comparison.get(run).get("allocations").propertyNames().stream())
+                .toList();
+    }
+
+    private String whatIfFailure(final String change) {
+        return Cli.run("journal", "what-if", directory.resolve("history").toString(), "--set", change)
+                .errorLine(ExitCode.FAILED);
     }
 
     @Test

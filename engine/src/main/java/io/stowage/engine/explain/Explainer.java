@@ -30,6 +30,8 @@ import io.stowage.engine.placement.PlacementTrace;
 import io.stowage.engine.placement.RegionChoice;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.PoolConfigTable;
+import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
@@ -37,6 +39,7 @@ import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,8 @@ public final class Explainer implements PlacementTrace, ReplySink {
     private static final RequestedItems NOTHING = new RequestedItems(0, 0, null, false, List.of());
 
     private final ConfigTable config;
+    private final PoolConfigTable overrides;
+    private final PoolTable pools;
     private final ChunkTable chunks;
     private final SpaceLimits limits;
     private final CandidateIndex index;
@@ -87,6 +92,8 @@ public final class Explainer implements PlacementTrace, ReplySink {
     public Explainer(
             final Tables tables, final CandidateIndex index, final Placement placement, final long detailedExtent) {
         config = tables.config;
+        overrides = tables.poolConfig;
+        pools = tables.pools;
         chunks = tables.chunks;
         limits = tables.limits;
         this.index = index;
@@ -276,7 +283,8 @@ public final class Explainer implements PlacementTrace, ReplySink {
                 headroom,
                 List.copyOf(extents),
                 List.of(),
-                itemResult == ResultCode.OK ? null : slots()));
+                itemResult == ResultCode.OK ? null : slots(),
+                poolRules()));
         extents.clear();
         funnel = null;
         headroom = null;
@@ -382,14 +390,38 @@ public final class Explainer implements PlacementTrace, ReplySink {
                 item.headroom(),
                 item.extents(),
                 sourcesOf.get(i),
-                item.slots());
+                item.slots(),
+                item.rules());
+    }
+
+    private Explanation.PoolRules poolRules() {
+        final int row = funnel == null ? poolOfChunks(requested.items().get(items.size())) : pool;
+        return new Explanation.PoolRules(
+                row == RowTable.NONE ? 0 : pools.id(row),
+                row == RowTable.NONE ? "" : names.poolOfRow(row),
+                config.value(Setting.HIGH_WATER_PPM, row),
+                config.value(Setting.THIN_WATERMARK_PPM, row),
+                config.value(Setting.OVERSUBSCRIPTION_PPM, row),
+                Setting.PER_POOL.stream()
+                        .filter(setting -> overrides.get(row, setting) != PoolConfigTable.NO_OVERRIDE)
+                        .map(Setting::key)
+                        .toList());
+    }
+
+    /** Returns the row of the pool in which the item's extent has segments, or {@link RowTable#NONE}. */
+    private int poolOfChunks(final Asked item) {
+        return Stream.concat(Stream.of(item.replace()), item.existing().stream())
+                .map(chunks::findById)
+                .filter(chunk -> chunk != RowTable.NONE)
+                .map(chunks::pool)
+                .findFirst()
+                .orElse(RowTable.NONE);
     }
 
     private Explanation.Rules rules() {
         return new Explanation.Rules(
                 config.value(Setting.EXTENT_BYTES),
                 config.value(Setting.MIN_SPREAD) != 0,
-                config.value(Setting.HIGH_WATER_PPM),
                 config.value(Setting.LOCALITY_LOAD_PPM),
                 (int) config.value(Setting.PLACEMENT_CHOICES),
                 config.value(Setting.HEADROOM_NEW_PPM),

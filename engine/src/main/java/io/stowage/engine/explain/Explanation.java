@@ -1,6 +1,7 @@
 package io.stowage.engine.explain;
 
 import io.stowage.codecs.AdminState;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -61,20 +62,28 @@ public record Explanation(
      * The cluster settings in effect for the reservation. Shares are in parts per million.
      *
      * @param nodesApart whether an extent's segments must be on different nodes.
-     * @param highWaterPpm the usage above which a chunk is only a last resort.
      * @param localityPpm the highest load at which a preferred chunk is chosen.
      * @param choices the number of candidates drawn at random per segment.
      * @param headroomPpm the share of a chunk's capacity that new data must leave free.
      * @param protectPpm the share of it that rebuilds and temporary replicas must leave free.
      */
     public record Rules(
-            long extentBytes,
-            boolean nodesApart,
+            long extentBytes, boolean nodesApart, long localityPpm, int choices, long headroomPpm, long protectPpm) {}
+
+    /**
+     * The settings in effect for the pool of one request item. Shares are in parts per million.
+     *
+     * @param pool the pool's ID, or 0 if the item was refused before its pool was known.
+     * @param highWaterPpm the usage above which a chunk is only a last resort.
+     * @param overridden the settings of which the pool has its own value.
+     */
+    public record PoolRules(
+            int pool,
+            String name,
             long highWaterPpm,
-            long localityPpm,
-            int choices,
-            long headroomPpm,
-            long protectPpm) {}
+            long thinWatermarkPpm,
+            long oversubscriptionPpm,
+            List<ConfigKey> overridden) {}
 
     /**
      * The parameters of one request item.
@@ -298,7 +307,8 @@ public record Explanation(
             @Nullable Headroom headroom,
             List<Extent> extents,
             List<Integer> sources,
-            @Nullable Slots slots) {}
+            @Nullable Slots slots,
+            PoolRules rules) {}
 
     /**
      * The copy slots (permits for concurrent copies) and network paths available to a refused rebuild or move.

@@ -83,7 +83,9 @@ final class RecentEvents {
 
     /** Each changed setting gets its own line, because one of them may be the cause of a problem. */
     private static String burstKey(final AuditRow row) {
-        return row.role() + " " + row.command() + (row.command().equals("SetConfig") ? row.position() : "");
+        final boolean isSetting =
+                Set.of("SetConfig", "SetPoolConfig", "ResetPoolConfig").contains(row.command());
+        return row.role() + " " + row.command() + (isSetting ? row.position() : "");
     }
 
     private static <T> List<List<T>> bursts(

@@ -8,6 +8,7 @@ import io.stowage.codecs.CreatePoolEncoder;
 import io.stowage.codecs.DiskGoneEncoder;
 import io.stowage.codecs.LeaveOutOfBalanceEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.PoolReplyDecoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.RegisterChunkReplyDecoder;
@@ -80,12 +81,19 @@ final class FleetBuilder {
         require(local.configure(operator, key, value), "setting " + key);
     }
 
-    void pool(final String name) {
+    /** Gives the pool with this ID its own value of a setting. */
+    void override(final int pool, final ConfigKey key, final long value) {
+        require(local.configure(operator, pool, key, value), "setting " + key);
+    }
+
+    /** Creates a pool, unless it exists, and returns its ID. */
+    int pool(final String name) {
         require(
                 local.submit(local.begin(new CreatePoolEncoder(), operator)
                         .name(name)
                         .encodedLength()),
                 "pool " + name);
+        return (int) local.reply(new PoolReplyDecoder()).pool();
     }
 
     void node(final IpAddresses.Words ip, final String name, final String zone, final String rack, final String brick) {

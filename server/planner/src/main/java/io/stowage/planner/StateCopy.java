@@ -7,6 +7,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.PoolRow;
+import io.stowage.client.blocking.PoolSettings;
 import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.AdminState;
@@ -39,7 +40,7 @@ public final class StateCopy {
     private static final int LAST_PORT = 65_535;
 
     private final Fleet original;
-    private final List<ConfigRow> settings;
+    private final PoolSettings settings;
     private final Map<Integer, List<SpaceRow>> spaceByChunk;
     private final Map<List<Object>, Long> widthsByPoolAndTier = new HashMap<>();
     private final Set<Integer> excludedFromBalance = new HashSet<>();
@@ -54,7 +55,7 @@ public final class StateCopy {
         this.omittedChunks = omittedChunks;
         this.byteOverrides = byteOverrides;
         original = Fleet.of(server);
-        settings = server.config();
+        settings = server.poolSettings();
         spaceByChunk = server.space().stream().collect(Collectors.groupingBy(SpaceRow::chunk));
         featureLevels = server.rules();
         if (featureLevels.level() >= FeatureLevel.V0_3) {
@@ -142,9 +143,7 @@ public final class StateCopy {
 
     private void fill(final FleetBuilder fleet) {
         copySettings(fleet);
-        original.pools().stream()
-                .sorted(Comparator.comparingInt(PoolRow::pool))
-                .forEach(pool -> fleet.pool(pool.name()));
+        original.pools().stream().sorted(Comparator.comparingInt(PoolRow::pool)).forEach(pool -> copyPool(fleet, pool));
         for (final NodeRow node : original.nodes()) {
             fleet.node(IpAddresses.parse(node.dataIp()), node.name(), node.zone(), node.rack(), node.brick());
         }
@@ -168,8 +167,16 @@ public final class StateCopy {
         fleet.report();
     }
 
+    private void copyPool(final FleetBuilder fleet, final PoolRow pool) {
+        final int id = fleet.pool(pool.name());
+        settings.overrides().stream()
+                .filter(row ->
+                        row.pool() == pool.pool() && Setting.ofCode(row.key().value()) != null)
+                .forEach(row -> fleet.override(id, row.key(), row.value()));
+    }
+
     private void copySettings(final FleetBuilder fleet) {
-        for (final ConfigRow row : settings) {
+        for (final ConfigRow row : settings.cluster()) {
             final Setting known = Setting.ofCode(row.key().value());
             if (known != null && row.value() != known.defaultValue()) {
                 fleet.setting(row.key(), row.value());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.OverrideRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Priority;
@@ -37,6 +38,20 @@ class SandboxTest {
 
     @TempDir
     private Path scratch;
+
+    @Test
+    void shouldCopyThePoolsOwnSettings() {
+        try (Sandbox server = Sandbox.empty(1, 1, 3)) {
+            final FleetBuilder fleet = new FleetBuilder(server);
+            fleet.pool("slow");
+            fleet.override(fleet.pool("fast"), ConfigKey.REBUILD_HEADROOM, 0);
+
+            try (Sandbox copy = StateCopy.ofServer(server.queries())) {
+                assertThat(copy.queries().poolSettings().overrides())
+                        .containsExactly(new OverrideRow(3, "fast", ConfigKey.REBUILD_HEADROOM, 0));
+            }
+        }
+    }
 
     @Test
     void shouldLoadEveryDiskStateAndOversizedNamesAndDisks() throws IOException {

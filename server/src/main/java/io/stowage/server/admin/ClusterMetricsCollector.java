@@ -181,7 +181,7 @@ final class ClusterMetricsCollector {
      * 3.
      */
     void addMoves() {
-        final Moves moves = Moves.of(state, state.status(), state.config());
+        final Moves moves = Moves.of(state, state.status());
         final Map<Integer, String> names = new HashMap<>();
         state.pools().forEach(row -> names.put(row.pool(), row.name()));
         for (final BalanceRow row : moves.pools()) {

@@ -20,7 +20,7 @@ final class BalanceFindings {
                                         + MoveText.why(row),
                                 Stream.concat(MoveText.nonMovers(seen.moves().movers()).stream(), refused(row, seen))
                                         .toList())
-                        .withHint(MoveText.remedy(row.state())
+                        .withHint(MoveText.remedy(row.state(), row.pool(), seen.settings())
                                 + "; 'stowage rebalance pause' if the imbalance is acceptable"));
             }
         }

@@ -1,11 +1,19 @@
 package io.stowage.server.health;
 
+import java.util.function.UnaryOperator;
+
 /**
  * The reason why an extent manager is not moving its segments off draining chunks.
  *
  * @param detail a phrase such as {@code finds no free space}.
+ * @param advice what to do, with {@code EM} in place of the extent manager's ID.
  */
-public record Blocker(int em, Cause cause, String detail) {
+public record Blocker(int em, Cause cause, String detail, String advice) {
+    /** Creates a blocker with the usual advice for its cause. */
+    public Blocker(final int em, final Cause cause, final String detail) {
+        this(em, cause, detail, cause.remedy);
+    }
+
     /** The reasons why a drain makes no progress, most serious first. Scripts rely on the names. */
     public enum Cause {
         SILENT(
@@ -17,7 +25,7 @@ public record Blocker(int em, Cause cause, String detail) {
         DATA_LOST(
                 "has segments with too few sources left to rebuild them",
                 "bring a lost disk back, or delete their extents"),
-        SLOTS_OFF("is not allowed to start copies", MoveText.GIVE_SLOTS),
+        SLOTS_OFF("is not allowed to start copies", "give moves slots"),
         COPIES_FAILING(
                 "has copies that keep failing",
                 "check its log, whether it can reach the daemons, and whether their disks can be read and written"),
@@ -49,8 +57,12 @@ public record Blocker(int em, Cause cause, String detail) {
         return "extent manager " + Integer.toUnsignedString(em) + ' ' + cause.meaning;
     }
 
+    Blocker withAdvice(final UnaryOperator<String> change) {
+        return new Blocker(em, cause, detail, change.apply(advice));
+    }
+
     public String remedy() {
-        return cause.remedy.replace(" EM'", ' ' + Integer.toUnsignedString(em) + '\'');
+        return advice.replace(" EM'", ' ' + Integer.toUnsignedString(em) + '\'');
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines why an extent manager is not moving its segments off draining chunks, for {@code health} and for commands
@@ -30,14 +31,18 @@ public final class Blockers {
     private final Map<Integer, RecoveryRow> recovery;
     private final Map<Integer, ObstacleRow> obstacles;
     private final Set<Integer> failing;
-    private final boolean hasSlots;
+    private final SettingText settings;
+
+    /** The IDs of the pools of the draining chunks. */
+    private final List<Integer> pools;
 
     Blockers(
             final List<MoverRow> movers,
             final List<RecoveryRow> recovery,
             final List<ObstacleRow> obstacles,
             final List<TroubleRow> faults,
-            final boolean hasSlots) {
+            final SettingText settings,
+            final List<Integer> pools) {
         this.movers = movers.stream().collect(Collectors.toMap(MoverRow::em, row -> row));
         this.recovery = recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
         this.obstacles = obstacles.stream().collect(Collectors.toMap(ObstacleRow::em, row -> row));
@@ -45,16 +50,19 @@ public final class Blockers {
                 .filter(fault -> fault.kind() == TroubleKind.COPIES_FAILING)
                 .map(TroubleRow::subject)
                 .collect(Collectors.toSet());
-        this.hasSlots = hasSlots;
+        this.settings = settings;
+        this.pools = pools;
     }
 
-    public static Blockers of(final BlockingQueries state) {
+    /** Queries the obstacles to drains in the pools with the given IDs. */
+    public static Blockers of(final BlockingQueries state, final List<Integer> pools) {
         return new Blockers(
                 state.moves().movers(),
                 state.recovery(),
                 state.obstacles(),
                 state.troubles(),
-                Moves.hasSlots(state.config()));
+                SettingText.of(state),
+                pools);
     }
 
     /** Returns how long an extent manager has been unresponsive, or 0 if it is responsive. */
@@ -81,8 +89,8 @@ public final class Blockers {
             blocker = new Blocker(em, Cause.UNREPORTED, "has not reported what it reserved");
         } else if (obstacle != null && obstacle.unrecoverable() > 0) {
             blocker = new Blocker(em, Cause.DATA_LOST, "has too few sources left to rebuild from");
-        } else if (!hasSlots) {
-            blocker = new Blocker(em, Cause.SLOTS_OFF, "gets no slots");
+        } else if (lacksSlots(work)) {
+            blocker = new Blocker(em, Cause.SLOTS_OFF, "gets no slots", settings.allowMoves(pools));
         } else if (failing.contains(em)) {
             blocker = new Blocker(em, Cause.COPIES_FAILING, "has copies that keep failing");
         } else if (refusal == ResultCode.NO_SOURCE) {
@@ -94,11 +102,18 @@ public final class Blockers {
         } else if (refusal == ResultCode.NO_SPACE || (work != null && work.waitingForSpace() > 0)) {
             blocker = new Blocker(em, Cause.NO_SPACE, "finds no free space");
         } else if (refusal == ResultCode.NO_SLOT || (work != null && work.waitingForSlot() > 0)) {
-            blocker = new Blocker(em, Cause.NO_SLOT, "waits for slots");
+            blocker = new Blocker(em, Cause.NO_SLOT, "waits for slots")
+                    .withAdvice(advice -> settings.withValues(advice, pools));
         } else {
             blocker = null;
         }
         return Optional.ofNullable(blocker);
+    }
+
+    /** An extent manager that is copying may have its segments only in a pool that has slots. */
+    private boolean lacksSlots(final @Nullable RecoveryRow work) {
+        final long stopped = pools.stream().filter(settings::stopsMoves).count();
+        return stopped > 0 && (stopped == pools.size() || work == null || work.repositions() == 0);
     }
 
     private boolean awaitsSpread(final int em) {

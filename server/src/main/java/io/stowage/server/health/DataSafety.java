@@ -58,8 +58,8 @@ public record DataSafety(
                 .toList();
         final String whyUnknown = hasSpreadReports ? whyUnknown(unreported) : "spread reports need feature level 4";
         final Fleet names = new Fleet(List.of(), List.of(), state.pools());
-        final boolean isRebuildDisabled =
-                rows.stream().anyMatch(row -> row.degraded() > 0) && RebuildBlocker.isDisabled(state.config());
+        final SettingText settings =
+                rows.stream().anyMatch(row -> row.degraded() > 0) ? SettingText.of(state) : SettingText.NONE;
         return new DataSafety(
                 rows.stream()
                         .map(row -> new PoolSafety(
@@ -68,7 +68,7 @@ public record DataSafety(
                                 whyUnknown,
                                 status.racks(),
                                 status.zones(),
-                                isRebuildDisabled))
+                                settings.stopsRebuilds(row.pool())))
                         .toList(),
                 unreported,
                 hasSpreadReports ? state.safety().stopLock().orElse(null) : null);

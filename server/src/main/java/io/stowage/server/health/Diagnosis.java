@@ -64,7 +64,7 @@ public record Diagnosis(List<Finding> findings) {
         CredentialFindings.add(findings, seen.faults());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);
-        SpreadFindings.add(findings, seen.safety());
+        SpreadFindings.add(findings, seen.safety(), seen.settings());
         if (seen.status().chunks() == 0) {
             findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
         } else {
@@ -77,7 +77,7 @@ public record Diagnosis(List<Finding> findings) {
             addNetwork(findings, seen);
             addSpace(findings, seen);
             BalanceFindings.add(findings, seen);
-            TierFindings.add(findings, seen.tiers());
+            TierFindings.add(findings, seen.tiers(), seen.settings());
         }
         DirectoryFindings.add(findings, seen);
         Causes.attribute(findings, seen);

@@ -47,7 +47,15 @@ final class LeavingFindings {
                 seen.recovery(),
                 seen.obstacles(),
                 seen.faults(),
-                seen.moves().hasSlots());
+                seen.settings(),
+                seen
+                        .fleet()
+                        .chunks(chunk -> chunk.adminState() == AdminState.REMOVING
+                                && !holdings.on(chunk).equals(Holdings.Contents.EMPTY))
+                        .stream()
+                        .map(ChunkRow::pool)
+                        .distinct()
+                        .toList());
         isAllCounted = seen.emsThatOweReports().isEmpty()
                 && seen.faults().stream().noneMatch(fault -> fault.kind() == TroubleKind.REPORT_REFUSED);
     }

@@ -9,9 +9,6 @@ import java.util.List;
 
 /** Describes the state of balancing and drains, so that findings and commands use the same text. */
 public final class MoveText {
-    static final String GIVE_SLOTS =
-            "'stowage config reset MOVE_SLOTS_PER_CHUNK', or reset REPOSITION_LIMIT_PER_CHUNK if that is 0";
-
     private static final long WHOLE_PPM = 1_000_000;
 
     private MoveText() {}
@@ -37,15 +34,15 @@ public final class MoveText {
         };
     }
 
-    /** Returns the advice for getting balancing to run, or an empty string if no action is needed. */
-    public static String remedy(final BalanceState state) {
+    /** Returns the advice for getting balancing to run in a pool, or an empty string if no action is needed. */
+    public static String remedy(final BalanceState state, final int pool, final SettingText settings) {
         return switch (state) {
             case BLOCKED ->
                 "refusals for spread or space need disks on other nodes or racks; without refusals, the extent managers' logs say why they move nothing";
             case PAUSED -> "'stowage rebalance resume'";
             case OUTSIDE_WINDOW -> "wait, or 'stowage rebalance window always'";
             case REPORTS_OWED -> "start them; 'stowage health' names them";
-            case NO_SLOTS -> GIVE_SLOTS;
+            case NO_SLOTS -> settings.allowMoves(List.of(pool));
             case NO_MOVERS ->
                 "start the unresponsive extent managers, and build the others with an SDK that supports moves (docs/coding/low-level.md)";
             case CHUNKS_UNUSABLE ->

@@ -3,12 +3,10 @@ package io.stowage.server.health;
 import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.MoverRow;
 import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.BalanceState;
-import io.stowage.codecs.ConfigKey;
 import io.stowage.engine.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
@@ -21,18 +19,16 @@ import java.util.stream.Collectors;
  * @param drains the progress of all chunks that are being removed.
  * @param movers the extent managers' move status; empty if nothing needs to move.
  * @param blocked the chunks of each pool whose balancing is blocked, with their refusals.
- * @param hasSlots whether the settings allow any move to start.
  */
 public record Moves(
         List<BalanceRow> pools,
         List<DrainRow> drains,
         List<MoverRow> movers,
-        Map<BalanceRow, List<TargetRow>> blocked,
-        boolean hasSlots) {
+        Map<BalanceRow, List<TargetRow>> blocked) {
     /** The empty result for a server below feature level 3, which cannot report on balancing and drains. */
-    public static final Moves NONE = new Moves(List.of(), List.of(), List.of(), Map.of(), true);
+    public static final Moves NONE = new Moves(List.of(), List.of(), List.of(), Map.of());
 
-    public static Moves of(final BlockingQueries state, final ClusterStatus status, final List<ConfigRow> config) {
+    public static Moves of(final BlockingQueries state, final ClusterStatus status) {
         if (!areSupported(state)) {
             return NONE;
         }
@@ -46,19 +42,11 @@ public record Moves(
                 pools.stream()
                         .filter(row -> row.state() == BalanceState.BLOCKED)
                         .collect(Collectors.toMap(
-                                row -> row, row -> state.moves().targets(row.pool(), row.tier()))),
-                hasSlots(config));
+                                row -> row, row -> state.moves().targets(row.pool(), row.tier()))));
     }
 
     /** Returns whether the server's feature level supports queries about balancing and drains. */
     public static boolean areSupported(final BlockingQueries state) {
         return state.rules().level() >= FeatureLevel.V0_3;
-    }
-
-    static boolean hasSlots(final List<ConfigRow> config) {
-        return config.stream()
-                .noneMatch(row -> row.value() == 0
-                        && (row.key() == ConfigKey.MOVE_SLOTS_PER_CHUNK
-                                || row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK));
     }
 }

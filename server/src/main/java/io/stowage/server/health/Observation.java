@@ -2,6 +2,7 @@ package io.stowage.server.health;
 
 import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.DiskRow;
@@ -9,16 +10,20 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.ObstacleRow;
+import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.RebuildLimitRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SilentChunk;
+import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.MemberStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param holdings the data on chunks that are lost or being removed.
  * @param extent the extent size that a chunk must be able to hold.
  * @param areNodesApart whether {@code MIN_SPREAD} is {@code NODE}.
- * @param isRebuildDisabled whether {@code REPOSITION_LIMIT_PER_CHUNK} is 0.
+ * @param settings the settings that apply to each pool.
  * @param usable how many more extents fit into each pool tier, ignoring licence expiry.
  * @param thin the pool tiers that accept less thin data than thick.
  * @param moves the progress of balancing and drains.
@@ -66,7 +71,7 @@ public record Observation(
         Holdings holdings,
         ExtentSize extent,
         boolean areNodesApart,
-        boolean isRebuildDisabled,
+        SettingText settings,
         List<UsableRoomRow> usable,
         List<ThinSpace> thin,
         Moves moves,
@@ -104,7 +109,7 @@ public record Observation(
         final List<TroubleRow> faults = state.troubles();
         final List<ConfigRow> config = state.config();
         final ExtentSize extent = ExtentSize.of(config);
-        final Moves moves = Moves.of(state, status, config);
+        final Moves moves = Moves.of(state, status);
         final List<DiskRow> degradedDisks = state.disks(true);
         final Fleet fleet = FleetExcerpt.of(state, moves);
         final List<HeadroomRow> headroom = state.headroom();
@@ -127,7 +132,7 @@ public record Observation(
                 Holdings.of(state, fleet),
                 extent,
                 MinSpread.isNode(config),
-                RebuildBlocker.isDisabled(config),
+                SettingText.of(state),
                 state.usableRoom(),
                 ThinSpace.of(state, headroom, losses, config),
                 moves,
@@ -156,6 +161,38 @@ public record Observation(
      */
     public boolean isLicenceExpired() {
         return licence.isExpiredAt(status.timeMs());
+    }
+
+    /** Returns the IDs of the pools that are known to have missing segments. */
+    List<Integer> poolsWithMissingSegments() {
+        return Stream.concat(
+                        fleet
+                                .chunks(chunk -> chunk.health() == Health.LOST
+                                        && holdings.on(chunk).segments() > 0)
+                                .stream()
+                                .map(ChunkRow::pool),
+                        safety.pools().stream()
+                                .map(PoolSafety::row)
+                                .filter(row -> row.degraded() > 0)
+                                .map(SpreadRow::pool))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Returns the IDs of the pools in which a rebuild may be due. Extent managers count missing segments without their
+     * pool, so if no such pool is known, these are all pools that have chunks.
+     */
+    public List<Integer> rebuildingPools() {
+        final List<Integer> known = poolsWithMissingSegments();
+        return known.isEmpty()
+                ? fleet.pools().stream()
+                        .filter(pool -> pool.chunks() > 0)
+                        .map(PoolRow::pool)
+                        .sorted()
+                        .toList()
+                : known;
     }
 
     /** Returns whether any chunk is DISCONNECTED or LOST. */
@@ -213,7 +250,7 @@ public record Observation(
                         holdings,
                         extent,
                         areNodesApart,
-                        isRebuildDisabled,
+                        settings,
                         usable,
                         thin,
                         moves,

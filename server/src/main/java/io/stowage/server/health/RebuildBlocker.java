@@ -1,10 +1,10 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.codecs.ConfigKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The reason why none of the missing segments can be rebuilt. All displays of a blocked rebuild use this. */
 public enum RebuildBlocker {
@@ -26,7 +26,7 @@ public enum RebuildBlocker {
         if (missing.segments() == 0) {
             return Optional.empty();
         }
-        if (seen.isRebuildDisabled()) {
+        if (isDisabled(seen)) {
             return Optional.of(DISABLED);
         }
         if (ServerDisk.full(seen).filter(ServerDisk::refusesCommands).isPresent()) {
@@ -51,13 +51,23 @@ public enum RebuildBlocker {
         return waiting > 0 && waiting >= missing.segments() - missing.unreported();
     }
 
-    /** Returns whether the settings allow no copy to start. */
-    static boolean isDisabled(final List<ConfigRow> config) {
-        return config.stream().anyMatch(row -> row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK && row.value() == 0);
+    private static boolean isDisabled(final Observation seen) {
+        final List<Integer> pools = seen.rebuildingPools();
+        return !pools.isEmpty() && pools.stream().allMatch(seen.settings()::stopsRebuilds);
     }
 
-    /** Returns a clause such as {@code REPOSITION_LIMIT_PER_CHUNK is 0}. */
-    public String cause() {
-        return cause;
+    /** Returns a clause such as {@code REPOSITION_LIMIT_PER_CHUNK is 0}, which names the pools if they can differ. */
+    public String cause(final Observation seen) {
+        if (this != DISABLED
+                || seen.settings()
+                        .settings()
+                        .overridesOf(ConfigKey.REPOSITION_LIMIT_PER_CHUNK)
+                        .isEmpty()) {
+            return cause;
+        }
+        return seen.rebuildingPools().stream()
+                .filter(seen.settings()::stopsRebuilds)
+                .map(pool -> "pool " + seen.fleet().poolName(pool))
+                .collect(Collectors.joining(" and ", cause + " in ", ""));
     }
 }

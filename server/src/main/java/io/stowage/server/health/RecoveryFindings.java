@@ -47,7 +47,9 @@ final class RecoveryFindings {
             final List<Finding> findings, final Observation seen, final MissingSegments missing) {
         final long atRisk =
                 seen.recovery().stream().mapToLong(RecoveryRow::missingAtRisk).sum();
-        final Optional<Finding> blocked = RebuildBlocker.of(seen).flatMap(RecoveryFindings::blocked);
+        final Optional<Finding> blocked = RebuildBlocker.of(seen)
+                .flatMap(blocker -> blocked(blocker, seen))
+                .or(() -> blockedInSomePools(seen));
         final List<Concern> ems = missing.ems().stream()
                 .filter(em -> em.segments() > 0)
                 .map(em -> new Concern("extent manager", em.em(), "", Figures.count(em.segments(), "segment")))
@@ -79,7 +81,9 @@ final class RecoveryFindings {
         blocked.ifPresent(findings::add);
         if (RebuildBlocker.lacksPlacement(seen, missing)) {
             findings.add(Finding.of(
-                    HealthCode.RECOVERY_STUCK, "nothing can be rebuilt: " + RebuildBlocker.NO_PLACEMENT.cause(), ems));
+                    HealthCode.RECOVERY_STUCK,
+                    "nothing can be rebuilt: " + RebuildBlocker.NO_PLACEMENT.cause(seen),
+                    ems));
         }
         if (RebuildBlocker.of(seen).isEmpty()) {
             addIdleSlots(findings, seen);
@@ -115,12 +119,19 @@ final class RecoveryFindings {
         return why + " for " + Figures.duration(row.idleSlotsMs());
     }
 
+    /** Returns the finding for pools that have no slots, while the rebuild goes on in others. */
+    private static Optional<Finding> blockedInSomePools(final Observation seen) {
+        return seen.poolsWithMissingSegments().stream().anyMatch(seen.settings()::stopsRebuilds)
+                ? blocked(RebuildBlocker.DISABLED, seen)
+                : Optional.empty();
+    }
+
     /** Returns the finding for a blocked rebuild; empty if {@code EM_SILENT} or {@code RECOVERY_STUCK} reports it. */
-    private static Optional<Finding> blocked(final RebuildBlocker blocker) {
+    private static Optional<Finding> blocked(final RebuildBlocker blocker, final Observation seen) {
         final Finding finding =
-                Finding.of(HealthCode.RECOVERY_BLOCKED, "the rebuild is blocked: " + blocker.cause(), List.of());
+                Finding.of(HealthCode.RECOVERY_BLOCKED, "the rebuild is blocked: " + blocker.cause(seen), List.of());
         return switch (blocker) {
-            case DISABLED -> Optional.of(finding.withHint("'stowage config reset REPOSITION_LIMIT_PER_CHUNK'"));
+            case DISABLED -> Optional.of(finding.withHint(seen.settings().allowRebuilds(seen.rebuildingPools())));
             case SERVER_DISK_FULL -> Optional.of(finding.causedBy(HealthCode.SERVER_DISK_FULL));
             case REPORTS_AWAITED -> Optional.of(finding.causedBy(HealthCode.REPORTS_AWAITED));
             case EM_UNRESPONSIVE, NO_PLACEMENT -> Optional.empty();

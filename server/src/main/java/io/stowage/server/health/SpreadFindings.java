@@ -8,9 +8,11 @@ import java.util.List;
 final class SpreadFindings {
     private SpreadFindings() {}
 
-    static void add(final List<Finding> findings, final DataSafety safety) {
+    static void add(final List<Finding> findings, final DataSafety safety, final SettingText settings) {
         addUnreadable(findings, safety);
-        safety.pools().stream().filter(pool -> pool.poorlySpread() > 0).forEach(pool -> findings.add(poor(pool)));
+        safety.pools().stream()
+                .filter(pool -> pool.poorlySpread() > 0)
+                .forEach(pool -> findings.add(poor(pool, settings)));
         addUnknown(findings, safety);
     }
 
@@ -31,10 +33,10 @@ final class SpreadFindings {
         }
     }
 
-    private static Finding poor(final PoolSafety pool) {
+    private static Finding poor(final PoolSafety pool, final SettingText settings) {
         final SpreadRow row = pool.row();
         final String dependence = SurvivalText.dependence(pool);
-        final String remedy = SurvivalText.remedy(row);
+        final String remedy = SurvivalText.remedy(row, settings);
         final Finding finding = Finding.of(
                 HealthCode.SPREAD_POOR,
                 (row.known() ? "" : "at least ") + Figures.count(pool.poorlySpread(), "extent") + " in pool "

@@ -88,14 +88,16 @@ public final class SurvivalText {
      * Returns the advice for unblocking the moves that spread extents better over failure domains, or an empty string
      * if no action is needed.
      */
-    public static String remedy(final SpreadRow row) {
+    public static String remedy(final SpreadRow row, final SettingText settings) {
         if (row.repair() == BalanceState.BLOCKED || (row.repair() == BalanceState.RUNNING && row.movesRefused() > 0)) {
-            return "refused moves need capacity in another failure domain: add disks or free space in the racks, zones or nodes that hold the fewest segments, "
-                    + "up to HIGH_WATER_PPM. If they have space, the extent manager's log shows why copies fail";
+            return settings.withValues(
+                    "refused moves need capacity in another failure domain: add disks or free space in the racks, zones or nodes that hold the fewest segments, "
+                            + "up to HIGH_WATER_PPM. If they have space, the extent manager's log shows why copies fail",
+                    List.of(row.pool()));
         }
         return row.repair() == BalanceState.TOPOLOGY_CHANGING
                 ? "repair starts once the topology has been unchanged for TOPOLOGY_STABLE_MS; if all changes are made, a shorter value starts it sooner"
-                : MoveText.remedy(row.repair());
+                : MoveText.remedy(row.repair(), row.pool(), settings);
     }
 
     /**

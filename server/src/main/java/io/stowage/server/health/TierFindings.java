@@ -20,7 +20,7 @@ final class TierFindings {
 
     private TierFindings() {}
 
-    static void add(final List<Finding> findings, final List<TierState> tiers) {
+    static void add(final List<Finding> findings, final List<TierState> tiers, final SettingText settings) {
         for (final TierState tier : tiers) {
             if (tier.tiering().sinksRefused() > 0) {
                 findings.add(finding(
@@ -39,7 +39,7 @@ final class TierFindings {
                         TierText.fill(tier)));
             }
             if (BLOCKING.contains(tier.locality().state())) {
-                findings.add(locality(tier));
+                findings.add(locality(tier, settings));
             }
         }
     }
@@ -55,7 +55,7 @@ final class TierFindings {
                                 tier.usable().capacityBytes());
     }
 
-    private static Finding locality(final TierState tier) {
+    private static Finding locality(final TierState tier, final SettingText settings) {
         final BalanceState state = tier.locality().state();
         final Finding finding = finding(
                 HealthCode.LOCALITY_BLOCKED,
@@ -65,7 +65,7 @@ final class TierFindings {
                 TierText.fill(tier) + "; " + TierText.moves(tier.locality()));
         return switch (state) {
             case TOO_FULL -> finding.withHint("add disks to that tier of the pool, or raise LOCALITY_LOAD_PPM");
-            case NO_SLOTS -> finding.withHint(MoveText.remedy(state));
+            case NO_SLOTS -> finding.withHint(MoveText.remedy(state, tier.pool().pool(), settings));
             default -> finding;
         };
     }

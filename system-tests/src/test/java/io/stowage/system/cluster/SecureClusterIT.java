@@ -41,6 +41,10 @@ class SecureClusterIT {
             fleet.awaitCaughtUp();
             fleet.awaitFeatureLevel(true);
             overTls("pool", "create", "before").text();
+            overTls("config", "set", "HIGH_WATER_PPM", "80%", "--pool", "before")
+                    .text();
+            overTls("config", "set", "MOVE_SLOTS_PER_CHUNK", "2", "--pool", "before")
+                    .text();
             final Path logBackup = scratch.resolve("log backup");
             succeed(fleet, "cluster", "backup", "--once", "--dir", root.toString(), "--to", logBackup.toString());
 
@@ -52,6 +56,11 @@ class SecureClusterIT {
                     .doesNotContain("SILENT");
             runOverBothTransports(fleet, "cluster", "leader");
             runOverBothTransports(fleet, "cluster", "members");
+            assertThat(overrides()).as("at the new leader").containsExactly("HIGH_WATER_PPM", "MOVE_SLOTS_PER_CHUNK");
+            overTls("config", "reset", "MOVE_SLOTS_PER_CHUNK", "--pool", "before")
+                    .text();
+            assertThat(overTls("audit", "--command", "*PoolConfig").text())
+                    .contains("key=HIGH_WATER_PPM value=800000", "ResetPoolConfig");
 
             // The second backup replaces the first, and has the change between them.
             final Path backup = scratch.resolve("backup");
@@ -87,6 +96,7 @@ class SecureClusterIT {
             }
             fleet.startAll(3);
             assertThat(overTls("pool", "list").text()).contains("before", "last");
+            assertThat(overrides()).as("restored from the backup").containsExactly("HIGH_WATER_PPM");
             assertThat(overTls("cluster", "status").text()).doesNotContain("SILENT");
             fleet.stop();
 
@@ -107,6 +117,13 @@ class SecureClusterIT {
                 server.stop();
             }
         }
+    }
+
+    /** Returns the settings that the pool {@code before} overrides. */
+    private List<String> overrides() {
+        return overTls("config", "show", "--pool", "before", "--where", "SOURCE=pool", "--json")
+                .json()
+                .findValuesAsString("key");
     }
 
     private void loseMembers(final MemberFleet fleet) {

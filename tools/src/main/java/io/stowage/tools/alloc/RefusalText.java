@@ -18,6 +18,7 @@ import io.stowage.common.text.Text;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
+import io.stowage.server.health.SettingText;
 import io.stowage.server.health.WorstLoss;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -83,7 +84,9 @@ record RefusalText(
         // If no chunk is usable, the result code is omitted: it would wrongly suggest a lack of space.
         return (item.funnel().notIsolated() == 0 && outcome.reason() == Reason.NONE ? "" : item.result() + ": ")
                 + missing + "; "
-                + (isTransient ? ResultText.of(item.result(), item.reason(), 0, 0) : remedy + allOrNone(item, granted))
+                + (isTransient
+                        ? ResultText.of(item.result(), item.reason(), 0, 0)
+                        : SettingText.of(operator).withValues(remedy, List.of(poolId())) + allOrNone(item, granted))
                 + explainHint;
     }
 

@@ -65,6 +65,13 @@ public final class ListOptions {
 
     public ListOptions() {}
 
+    /** Returns the value of {@code --pool}, or null, for a command that applies it itself. It then filters no rows. */
+    public @Nullable String takePool() {
+        final String taken = pool;
+        pool = null;
+        return taken;
+    }
+
     /** Returns the listing filtered, sorted and limited. */
     public <T> Listing<T> apply(final Listing<T> all) {
         final Listing<T> chosen = filter(all);

@@ -2,13 +2,23 @@ package io.stowage.tools.config;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Outcome;
+import io.stowage.client.blocking.OverrideRow;
+import io.stowage.client.blocking.PoolRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.config.ClusterSetting;
+import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.Rows;
 import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.IdOrName;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
@@ -20,7 +30,7 @@ import picocli.CommandLine.Parameters;
 public final class ConfigCommand extends Group {
     public ConfigCommand() {}
 
-    /** The base of the commands that change one cluster setting. */
+    /** The base of the commands that change one cluster setting, for the cluster or for one pool. */
     abstract static class OneKey extends ActionCommand {
         @Parameters(
                 index = "0",
@@ -28,6 +38,12 @@ public final class ConfigCommand extends Group {
                 completionCandidates = ConfigKeys.OfCluster.class,
                 description = "Key, as 'config show' lists it.")
         private String name = "";
+
+        @Option(
+                names = "--pool",
+                paramLabel = "POOL",
+                description = "Change only this pool's own value, which overrides the cluster's. By name or id.")
+        private IdOrName named = IdOrName.NONE;
 
         private ConfigKey key = ConfigKey.NULL_VAL;
 
@@ -45,6 +61,59 @@ public final class ConfigCommand extends Group {
             }
             key = ConfigKeys.ofCluster(name)
                     .orElseThrow(() -> usageError(ConfigKeys.unknown(name).getMessage()));
+            try {
+                if (isForPool()) {
+                    ClusterSetting.requirePerPool(key);
+                }
+            } catch (final IllegalArgumentException clusterWide) {
+                throw usageError(clusterWide.getMessage());
+            }
+        }
+
+        private boolean isForPool() {
+            return !named.equals(IdOrName.NONE);
+        }
+
+        /** Returns the pool of {@code --pool}, or null without that option. Throws if the cluster has no overrides yet. */
+        final @Nullable PoolRow pool(final BlockingOperator operator) {
+            if (!isForPool()) {
+                return null;
+            }
+            final int level = operator.rules().level();
+            if (level < FeatureLevel.V0_8) {
+                throw new ToolException("--pool needs feature level " + FeatureLevel.V0_8
+                        + ", and the cluster is at level " + level + "; see docs/operating/upgrade.md");
+            }
+            return FleetSearch.pool(new Fleet(List.of(), List.of(), operator.pools()), named.text());
+        }
+
+        /** Prints a change of the cluster's value, with the pools that keep their own. */
+        final int printForCluster(
+                final BlockingOperator operator, final Outcome outcome, final long value, final String suffix) {
+            final List<OverrideRow> kept = outcome.isOk() && ClusterSetting.isPerPool(key)
+                    ? operator.poolSettings().overridesOf(key)
+                    : List.of();
+            final String done = key + " is " + ClusterSetting.text(key, value) + suffix
+                    + kept.stream()
+                            .map(row -> "\npool " + row.poolName() + " keeps its own value, "
+                                    + ClusterSetting.text(key, row.value()))
+                            .collect(Collectors.joining());
+            return printOutcome(outcome, done, "key", key, "value", value, "overrides", Rows.overrides(kept));
+        }
+
+        /** Prints a change of a pool's override. {@code value} is the one that applies to the pool now. */
+        final int printForPool(final PoolRow pool, final Outcome outcome, final long value, final String suffix) {
+            return printOutcome(
+                    outcome,
+                    key + " of pool " + pool.name() + " is " + ClusterSetting.text(key, value) + suffix,
+                    "key",
+                    key,
+                    "value",
+                    value,
+                    "pool",
+                    pool.pool(),
+                    "name",
+                    pool.name());
         }
 
         final ParameterException usageError(final @Nullable String message) {
@@ -52,24 +121,24 @@ public final class ConfigCommand extends Group {
         }
     }
 
-    /** Resets a cluster setting to its default. */
-    @Command(name = "reset", description = "Reset a cluster setting to its default.")
+    /** Resets a cluster setting to its default, or removes a pool's override. */
+    @Command(name = "reset", description = "Reset a cluster setting to its default, or a pool's to the cluster's.")
     static final class Reset extends OneKey {
         @Override
         protected int run(final BlockingOperator operator) {
-            final long value = ConfigKeys.setting(key()).defaultValue();
-            return printOutcome(
-                    operator.configure(key(), value),
-                    key() + " is " + ClusterSetting.text(key(), value) + " again",
-                    "key",
-                    key(),
-                    "value",
-                    value);
+            final PoolRow pool = pool(operator);
+            if (pool == null) {
+                final long value = ConfigKeys.setting(key()).defaultValue();
+                return printForCluster(operator, operator.configure(key(), value), value, " again");
+            }
+            final Outcome outcome = operator.resetPoolConfig(pool.pool(), key());
+            final long value = operator.poolSettings().value(pool.pool(), key()).orElseThrow();
+            return printForPool(pool, outcome, value, ", the cluster's value");
         }
     }
 
-    /** Changes a cluster setting, and warns about a value that is probably a mistake. */
-    @Command(name = "set", description = "Change a cluster setting.")
+    /** Changes a cluster setting or a pool's override, and warns about a value that is probably a mistake. */
+    @Command(name = "set", description = "Change a cluster setting, or override it for one pool.")
     static final class SetKey extends OneKey {
         @Parameters(
                 index = "1",
@@ -94,14 +163,17 @@ public final class ConfigCommand extends Group {
         @Override
         protected int run(final BlockingOperator operator) {
             final ConfigKey key = key();
-            final Outcome outcome = operator.configure(key, value);
+            final PoolRow pool = pool(operator);
+            final Outcome outcome =
+                    pool == null ? operator.configure(key, value) : operator.configurePool(pool.pool(), key, value);
             final String suggestion = ClusterSetting.suggestWithUnit(key, text);
             if (!outcome.isOk() && !suggestion.isEmpty()) {
                 throw new ToolException(outcome.text() + "; write '" + suggestion + "' if that is meant");
             }
-            final int status =
-                    printOutcome(outcome, key + " is " + ClusterSetting.text(key, value), "key", key, "value", value);
-            SettingWarnings.of(key, text, value, operator)
+            final int status = pool == null
+                    ? printForCluster(operator, outcome, value, "")
+                    : printForPool(pool, outcome, value, "");
+            SettingWarnings.of(key, text, value, pool, operator)
                     .forEach(warning -> terminal().error("warning: " + warning));
             return status;
         }

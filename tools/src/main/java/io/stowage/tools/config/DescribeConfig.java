@@ -4,10 +4,12 @@ import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.OverrideRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.status.Rows;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Quantity;
 import io.stowage.common.text.ToolException;
@@ -82,13 +84,16 @@ final class DescribeConfig implements Runnable {
         final Setting setting = ConfigKeys.setting(key);
         String why = "";
         @Nullable Long value = null;
+        List<OverrideRow> overrides = List.of();
         if (at.isGiven()) {
             try (PastState state = at.open(connect)) {
                 value = value(state.queries(), key);
+                overrides = state.queries().poolSettings().overridesOf(key);
             }
         } else {
             try (ServerConnection connection = connect.open();
                     BlockingOperator operator = connect.operator(connection)) {
+                overrides = operator.poolSettings().overridesOf(key);
                 value = value(operator, key);
             } catch (final ToolException | StowageException unreachable) {
                 why = String.valueOf(unreachable.getMessage());
@@ -97,6 +102,7 @@ final class DescribeConfig implements Runnable {
         final String now = value == null
                 ? "not known: " + why
                 : ClusterSetting.text(key, value) + (value == setting.defaultValue() ? " (the default)" : " (changed)");
+        final String poolOption = setting.isPerPool() ? " [--pool POOL]" : "";
         show(
                 Json.object(
                         "key", key,
@@ -106,17 +112,23 @@ final class DescribeConfig implements Runnable {
                         "value", value,
                         "default", setting.defaultValue(),
                         "minimum", setting.minimum(),
-                        "maximum", setting.maximum()),
+                        "maximum", setting.maximum(),
+                        "perPool", setting.isPerPool(),
+                        "overrides", value == null ? null : Rows.overrides(overrides)),
                 List.of(
-                        key + ", a setting of the whole cluster",
+                        key
+                                + (setting.isPerPool()
+                                        ? ", a cluster setting that a pool can override"
+                                        : ", a setting of the whole cluster"),
                         "meaning   " + ConfigKeys.meaning(key),
-                        "value     " + now,
+                        "value     " + now
+                                + (overrides.isEmpty() ? "" : "\noverrides " + SettingListings.text(overrides)),
                         "default   " + ClusterSetting.text(key, setting.defaultValue()),
                         "range     " + ClusterSetting.text(key, setting.minimum()) + " to "
                                 + ClusterSetting.text(key, setting.maximum()),
                         "format    " + ClusterSetting.form(key),
-                        "change    stowage config set " + key + " VALUE",
-                        "reset     stowage config reset " + key));
+                        "change    stowage config set " + key + " VALUE" + poolOption,
+                        "reset     stowage config reset " + key + poolOption));
     }
 
     /** Returns a setting's value, and throws if the server does not have that setting. */

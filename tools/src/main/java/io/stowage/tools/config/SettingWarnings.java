@@ -3,12 +3,16 @@ package io.stowage.tools.config;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
+import io.stowage.client.blocking.OverrideRow;
+import io.stowage.client.blocking.PoolRow;
+import io.stowage.client.blocking.PoolSettings;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.text.Text;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.health.SettingText;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -16,11 +20,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Produces warnings about cluster settings whose values are valid but probably unintended. */
 final class SettingWarnings {
     private static final Pattern DECIMAL_SIZE = Pattern.compile("(.*[0-9]\\s*[kmgt])b\\s*", Pattern.CASE_INSENSITIVE);
 
+    private static final ConfigKey SLOTS = ConfigKey.REPOSITION_LIMIT_PER_CHUNK;
     private static final long ALL_PPM = 1_000_000;
     private static final long HALF_PPM = ALL_PPM / 2;
 
@@ -39,9 +46,15 @@ final class SettingWarnings {
      * Returns a warning for each sign that a cluster setting's new value is a mistake.
      *
      * @param text the value as the user typed it.
+     * @param pool the pool that has got its own value, or null if the cluster's was changed.
      * @param operator used to query related settings and the cluster's state.
      */
-    static List<String> of(final ConfigKey key, final String text, final long value, final BlockingOperator operator) {
+    static List<String> of(
+            final ConfigKey key,
+            final String text,
+            final long value,
+            final @Nullable PoolRow pool,
+            final BlockingOperator operator) {
         final List<String> warnings = new ArrayList<>();
         final String suggestion = ClusterSetting.suggestWithUnit(key, text);
         if (!suggestion.isEmpty()) {
@@ -74,7 +87,7 @@ final class SettingWarnings {
                 addCapacity(warnings, value, operator);
             }
             case THIN_BLOCK_BYTES -> addDecimal(warnings, text, value);
-            case REBUILD_HEADROOM_MAX_PPM -> addHeadroomLimit(warnings, text, value);
+            case REBUILD_HEADROOM_MAX_PPM -> addHeadroomLimit(warnings, text, value, pool);
             case MASS_FAILURE_NODE_CHUNKS -> {
                 if (operator.rules().level() >= FeatureLevel.V0_3) {
                     warnings.add(
@@ -82,8 +95,9 @@ final class SettingWarnings {
                                     + " however many chunks it has");
                 }
             }
-            case MOVE_SLOTS_PER_CHUNK, REPOSITION_LIMIT_PER_CHUNK -> addSlots(warnings, key, value, operator);
-            case COPY_BYTES_PER_SECOND_PER_NODE -> addCopyCap(warnings, text, value);
+            case MOVE_SLOTS_PER_CHUNK, REPOSITION_LIMIT_PER_CHUNK ->
+                addSlots(warnings, key, value, pool, operator.poolSettings());
+            case COPY_BYTES_PER_SECOND_PER_NODE -> addCopyCap(warnings, text, value, operator);
             case BALANCE_START_PPM, BALANCE_END_PPM -> {
                 if (value >= HALF_PPM) {
                     warnings.add(
@@ -111,25 +125,49 @@ final class SettingWarnings {
     }
 
     private static void addSlots(
-            final List<String> warnings, final ConfigKey key, final long value, final BlockingOperator operator) {
+            final List<String> warnings,
+            final ConfigKey key,
+            final long value,
+            final @Nullable PoolRow pool,
+            final PoolSettings settings) {
         final boolean isOfMoves = key == ConfigKey.MOVE_SLOTS_PER_CHUNK;
+        final String where = pool == null ? "" : " in pool " + pool.name();
         if (value == 0) {
             warnings.add(
                     isOfMoves
-                            ? "this stops drains too: no chunk that is being removed is emptied, and poor spread is not repaired; to keep drains running: stowage rebalance pause"
-                            : "this stops rebuilds and drains: no copy begins");
+                            ? "this stops drains" + where
+                                    + " too: no chunk that is being removed is emptied, and poor spread is not repaired; to keep drains running: stowage rebalance pause"
+                            : "this stops rebuilds and drains" + where + ": no copy begins");
         } else if (isOfMoves) {
-            operator.config().stream()
-                    .filter(row -> row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK && row.value() <= value)
-                    .forEach(row -> warnings.add("moves may take all " + Text.count(row.value(), "slot")
-                            + " of a chunk (REPOSITION_LIMIT_PER_CHUNK), and a rebuild then waits until one ends"));
+            addAllSlotsTaken(
+                    warnings,
+                    value,
+                    settings.value(pool == null ? 0 : pool.pool(), SLOTS).orElseThrow(),
+                    where);
+            for (final OverrideRow own : settings.overridesOf(SLOTS)) {
+                if (pool == null && settings.override(own.pool(), key).isEmpty()) {
+                    addAllSlotsTaken(warnings, value, own.value(), " in pool " + own.poolName());
+                }
+            }
         }
     }
 
-    private static void addCopyCap(final List<String> warnings, final String text, final long value) {
+    private static void addAllSlotsTaken(
+            final List<String> warnings, final long moveSlots, final long slots, final String where) {
+        if (slots <= moveSlots) {
+            warnings.add("moves may take all " + Text.count(slots, "slot") + " of a chunk" + where
+                    + " (REPOSITION_LIMIT_PER_CHUNK), and a rebuild then waits until one ends");
+        }
+    }
+
+    private static void addCopyCap(
+            final List<String> warnings, final String text, final long value, final BlockingOperator operator) {
         if (value == 0 && text.chars().anyMatch(Character::isDigit)) {
             warnings.add(
-                    "0 means NONE, which removes the cap; to stop all copies: stowage config set REPOSITION_LIMIT_PER_CHUNK 0");
+                    "0 means NONE, which removes the cap; to stop all copies: stowage config set REPOSITION_LIMIT_PER_CHUNK 0"
+                            + operator.poolSettings().overridesOf(SLOTS).stream()
+                                    .map(own -> ", and again with" + SettingText.poolOption(own.poolName(), own.pool()))
+                                    .collect(Collectors.joining()));
         } else if (value > 0 && value < LOW_CAP_BYTES_PER_SECOND) {
             warnings.add("this nearly stops rebuilds and drains, also of extents that are one failure from loss");
         }
@@ -201,10 +239,12 @@ final class SettingWarnings {
      * Warns about two likely mistakes in the limit on space reserved for rebuilds: 0 intended as "none" (it means
      * automatic), and the share to fill, such as 90 %, given instead of the share to keep free.
      */
-    private static void addHeadroomLimit(final List<String> warnings, final String text, final long value) {
+    private static void addHeadroomLimit(
+            final List<String> warnings, final String text, final long value, final @Nullable PoolRow pool) {
         if (value == 0 && text.chars().anyMatch(Character::isDigit)) {
             warnings.add(
-                    "0 means AUTO, which reserves rebuild headroom; to reserve none: stowage config set REBUILD_HEADROOM NONE");
+                    "0 means AUTO, which reserves rebuild headroom; to reserve none: stowage config set REBUILD_HEADROOM NONE"
+                            + (pool == null ? "" : SettingText.poolOption(pool.name(), pool.pool())));
         } else if (value > HALF_PPM && value < ALL_PPM) {
             warnings.add("this is the share that new data leaves free, not the one that it fills; write '"
                     + ClusterSetting.text(ConfigKey.REBUILD_HEADROOM_MAX_PPM, ALL_PPM - value) + "' if that is meant");

@@ -1,12 +1,8 @@
 package io.stowage.tools.config;
 
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.ConfigRow;
-import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
-import io.stowage.common.status.Rows;
 import io.stowage.common.text.Json;
 import io.stowage.server.config.Key;
 import io.stowage.tools.cli.Column;
@@ -29,7 +25,12 @@ import picocli.CommandLine.Spec;
  * {@code stowage config show}: lists the cluster settings, or this machine's process settings with the source of each
  * value.
  */
-@Command(name = "show", description = "Show the cluster settings, which are stored in the log.")
+@Command(
+        name = "show",
+        description = {
+            "Show the cluster settings, which are stored in the log, and the pools that override them.",
+            "With --pool, show the values that apply to that pool, and where each comes from."
+        })
 final class ShowConfig implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -58,9 +59,14 @@ final class ShowConfig implements Runnable {
             throw new ParameterException(
                     spec.commandLine(), "the journal does not hold process settings; leave out --effective or --at");
         }
+        final String pool = chosen.takePool();
+        if (effective && pool != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "pools have no process settings; leave out --effective or --pool");
+        }
         if (at.isGiven()) {
             try (PastState state = at.open(connect)) {
-                output.showOnce(chosen.apply(clusterSettings(state.queries())));
+                output.showOnce(chosen.apply(SettingListings.of(state.queries(), pool)));
             }
             return;
         }
@@ -70,21 +76,8 @@ final class ShowConfig implements Runnable {
         }
         try (ServerConnection connection = connect.open();
                 BlockingOperator operator = connect.operator(connection)) {
-            output.show(() -> chosen.apply(clusterSettings(operator)), operator::poll);
+            output.show(() -> chosen.apply(SettingListings.of(operator, pool)), operator::poll);
         }
-    }
-
-    private static Listing<ConfigRow> clusterSettings(final BlockingQueries operator) {
-        return new Listing<>(
-                operator.config(),
-                Rows::config,
-                List.of(
-                        Column.word("KEY", ConfigRow::key),
-                        Column.figure("VALUE", row -> ClusterSetting.text(row.key(), row.value())),
-                        Column.word("CHANGED", row -> row.changed() ? "changed" : ""),
-                        Column.figure("SMALLEST", row -> ClusterSetting.text(row.key(), row.minimum())),
-                        Column.figure("LARGEST", row -> ClusterSetting.text(row.key(), row.maximum()))),
-                "no configuration");
     }
 
     private Listing<Key> settings() {

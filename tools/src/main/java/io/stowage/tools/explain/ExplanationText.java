@@ -275,7 +275,7 @@ final class ExplanationText {
         line(
                 lead,
                 "chunk " + chosen.place().chunk() + ": "
-                        + ChoiceExplanation.of(explanation, item.asked(), segment, index == 0));
+                        + ChoiceExplanation.of(explanation, item, segment, index == 0));
         final List<Row> rows = new ArrayList<>();
         rows.add(new Row(item.granted() > 0 ? "chosen" : "found", chosen));
         ChoiceExplanation.losers(segment).forEach(each -> rows.add(new Row("sampled", each)));

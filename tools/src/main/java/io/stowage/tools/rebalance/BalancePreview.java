@@ -17,6 +17,7 @@ import io.stowage.common.text.Text;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MoveText;
+import io.stowage.server.health.SettingText;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Table;
 import java.util.Comparator;
@@ -36,6 +37,7 @@ public final class BalancePreview {
     private static final long MIN_SHOWN_BYTES = 1 << 20;
 
     private final Fleet fleet;
+    private final SettingText settings;
     private final BalanceRow row;
     private final List<TargetRow> targets;
     private final List<BoundDomain> bound;
@@ -51,6 +53,7 @@ public final class BalancePreview {
             final List<LossRow> losses,
             final DataSafety safety) {
         this.fleet = fleet;
+        settings = SettingText.of(state);
         this.row = row;
         targets = state.moves().targets(row.pool(), row.tier()).stream()
                 .sorted(Comparator.comparingLong(chunk -> chunk.targetBytes() - chunk.loadBytes()))
@@ -66,7 +69,7 @@ public final class BalancePreview {
                 .reduce(1, Math::max);
         final HeadroomRow balanced = row.state() == BalanceState.EVEN
                 ? now
-                : new PoolAfterRemoval(fleet, state.config(), row.pool(), Set.of())
+                : new PoolAfterRemoval(fleet, settings.settings().of(row.pool()), row.pool(), Set.of())
                         .headroom(
                                 row.tier(),
                                 widest,
@@ -98,7 +101,7 @@ public final class BalancePreview {
 
     private void addTo(final Lines lines, final OutputStyle style, final boolean listsAll) {
         final boolean isEven = row.state() == BalanceState.EVEN;
-        BalancePage.addState(lines, fleet, row);
+        BalancePage.addState(lines, fleet, settings, row);
         if (isEven) {
             lines.add(
                             "to move",
@@ -167,7 +170,7 @@ public final class BalancePreview {
     }
 
     private Map<String, @Nullable Object> json() {
-        final Map<String, @Nullable Object> json = BalancePage.json(fleet, row);
+        final Map<String, @Nullable Object> json = BalancePage.json(fleet, settings, row);
         json.put("busiestBytes", row.busiestBytes());
         json.put(
                 "bound",

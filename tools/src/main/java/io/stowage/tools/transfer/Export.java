@@ -87,6 +87,12 @@ public final class Export implements Runnable {
                 .map(pool -> of(pool, "name"))
                 .filter(name -> !name.equals(DEFAULT_POOL))
                 .forEach(name -> printCommand(terminal, "createPool", "name", name));
+        // Pools are given by name, because an import numbers them anew.
+        for (final Map<String, String> own :
+                listing.rows(engine, StateListing.Kind.OVERRIDE).values()) {
+            final long value = Long.parseLong(of(own, "value"));
+            printCommand(terminal, "setPoolConfig", "pool", of(own, "name"), "key", of(own, "key"), "value", value);
+        }
         for (final Map<String, String> node :
                 listing.rows(engine, StateListing.Kind.NODE).values()) {
             printCommand(

@@ -1,6 +1,7 @@
 package io.stowage.tools.transfer;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.PoolRow;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code stowage import}: creates a data directory from JSON lines that describe a state, for example to migrate from
@@ -146,7 +148,7 @@ public final class Import implements Runnable {
                 ServerConnection connection = ServerConnection.of(server, TIMEOUT_NS);
                 BlockingOperator operator = BlockingOperator.connect(connection.newSession(Role.OPERATOR), TIMEOUT_NS);
                 ScenarioTarget target = new ServerTarget(operator)) {
-            final int lines = apply(new ScenarioRunner(target));
+            final int lines = apply(new ScenarioRunner(target), operator);
             return new Imported(server.clusterId(), lines, operator.chunks().size());
         }
     }
@@ -188,13 +190,13 @@ public final class Import implements Runnable {
         return ems.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    private int apply(final ScenarioRunner runner) {
+    private int apply(final ScenarioRunner runner, final BlockingOperator operator) {
         final Map<String, String> registered = new HashMap<>();
         int number = 0;
         try (BufferedReader lines = open()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
-                final String reply = runner.runLine(line);
+                final String reply = runner.runLine(withPoolId(number, line, operator));
                 final String result = reply.isEmpty()
                         ? "OK"
                         : read(number, reply).path("result").asString("OK");
@@ -214,6 +216,25 @@ public final class Import implements Runnable {
         } catch (final ScenarioException e) {
             throw new ToolException(file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Replaces the pool's name in a {@code setPoolConfig} line by the ID that the pool has received. */
+    private String withPoolId(final int number, final String line, final BlockingOperator operator) {
+        if (!line.contains("setPoolConfig")
+                || !line.strip().startsWith("{")
+                || !(read(number, line) instanceof ObjectNode command)
+                || !command.path("command").asString("").equals("setPoolConfig")
+                || !command.path("pool").isString()) {
+            return line;
+        }
+        final String name = command.path("pool").asString();
+        // The server refuses the ID 0 as an unknown pool.
+        final int pool = operator.pools().stream()
+                .filter(row -> row.name().equals(name))
+                .mapToInt(PoolRow::pool)
+                .findFirst()
+                .orElse(0);
+        return command.put("pool", pool).toString();
     }
 
     private static String refusal(final JsonNode line, final JsonNode reply) {

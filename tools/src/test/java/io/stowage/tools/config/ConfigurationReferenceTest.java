@@ -21,8 +21,8 @@ class ConfigurationReferenceTest {
         page.append("\n## Process settings\n");
         Stream.of(Key.values()).map(Key::section).distinct().forEach(this::appendSection);
         page.append("\n## Cluster settings\n\n");
-        row("Setting", "Default", "Type (base unit)", "Range", "Description");
-        row("---", "---", "---", "---", "---");
+        row("Setting", "Default", "Type (base unit)", "Range", "Per pool", "Description");
+        row("---", "---", "---", "---", "---", "---");
         ClusterSetting.keys().forEach(this::appendClusterSetting);
 
         GeneratedPage.assertUpToDate("configuration.md", page);
@@ -48,6 +48,7 @@ class ConfigurationReferenceTest {
                 code(ClusterSetting.text(key, setting.defaultValue())),
                 type(key),
                 ClusterSetting.text(key, setting.minimum()) + " to " + ClusterSetting.text(key, setting.maximum()),
+                setting.isPerPool() ? "yes" : "",
                 ConfigKeys.meaning(key).replaceAll(", (bytes|milliseconds|parts per million)", ""));
     }
 

@@ -161,6 +161,28 @@ class AllStatesTest {
     }
 
     @Test
+    void shouldJudgeTheSlotsOfARebuildByItsPool() {
+        try (Site site =
+                new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {
+            site.run("{'command':'createPool','name':'other'}");
+            site.run("{'command':'setPoolConfig','pool':2,'key':'REPOSITION_LIMIT_PER_CHUNK','value':0}");
+            assertThat(site.health()).doesNotContain("blocked");
+
+            site.run("{'command':'setPoolConfig','pool':1,'key':'REPOSITION_LIMIT_PER_CHUNK','value':0}");
+            assertThat(site.health().replaceAll("\\s+", " "))
+                    .contains(
+                            "the rebuild is blocked: REPOSITION_LIMIT_PER_CHUNK is 0 in pool default",
+                            "'stowage config reset REPOSITION_LIMIT_PER_CHUNK --pool default'")
+                    .doesNotContain("pool other");
+
+            site.run("{'command':'setConfig','key':'REPOSITION_LIMIT_PER_CHUNK','value':0}");
+            site.run("{'command':'setPoolConfig','pool':1,'key':'REPOSITION_LIMIT_PER_CHUNK','value':3}");
+            assertThat(site.health()).doesNotContain("blocked");
+            assertThat(site.recovery()).contains("of 15 slots");
+        }
+    }
+
+    @Test
     void shouldNameTheSettingThatBlocksARebuild() {
         try (Site site =
                 new Site(6, TIB).with(Health.LOST, Isolation.NONE, AdminState.IN_USE, ManagerState.RESPONSIVE)) {

@@ -119,6 +119,21 @@ class MovesTest {
     }
 
     @Test
+    void shouldJudgeTheSlotsOfADrainByItsPool() {
+        reportSegments(100, 100, 100, 100, 100);
+        site.run("{'command':'removeChunk','chunk':1}");
+        site.run("{'command':'setPoolConfig','pool':1,'key':'MOVE_SLOTS_PER_CHUNK','value':0}");
+        assertThat(flat(site.health()))
+                .contains("21 gets no slots", "'stowage config reset MOVE_SLOTS_PER_CHUNK --pool default'");
+
+        site.run("{'command':'setConfig','key':'MOVE_SLOTS_PER_CHUNK','value':0}");
+        assertThat(flat(site.health())).contains("'stowage config set MOVE_SLOTS_PER_CHUNK 8 --pool default'");
+
+        site.run("{'command':'setPoolConfig','pool':1,'key':'MOVE_SLOTS_PER_CHUNK','value':8}");
+        assertThat(flat(site.health())).doesNotContain("no slots");
+    }
+
+    @Test
     void shouldExplainWhyADrainIsStalled() {
         reportSegments(100, 100, 100, 100, 100);
         site.run("{'command':'removeChunk','chunk':1}");

@@ -20,6 +20,7 @@ import io.stowage.server.health.Holdings;
 import io.stowage.server.health.MissingSegments;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.SettingText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -53,7 +54,7 @@ class TopPageTest {
                     Holdings.NONE,
                     new ExtentSize(256 << 20, 50_000),
                     true,
-                    false,
+                    SettingText.NONE,
                     List.of(),
                     List.of(),
                     Moves.NONE,

@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Parses and formats the values of cluster settings. The suffix of a key's name determines the unit. */
@@ -52,6 +53,24 @@ public final class ClusterSetting {
         return Stream.of(ConfigKey.values())
                 .filter(key -> key != ConfigKey.NULL_VAL && key != ConfigKey.SBE_UNKNOWN)
                 .toList();
+    }
+
+    /** Returns whether a pool can override a setting. */
+    public static boolean isPerPool(final ConfigKey key) {
+        final Setting setting = Setting.ofCode(key.value());
+        return setting != null && setting.isPerPool();
+    }
+
+    /**
+     * Checks that a pool can override a setting.
+     *
+     * @throws IllegalArgumentException if it cannot; the message lists the settings that it can override.
+     */
+    public static void requirePerPool(final ConfigKey key) {
+        if (!isPerPool(key)) {
+            throw new IllegalArgumentException(key + " applies to the whole cluster; a pool can override only "
+                    + Setting.PER_POOL.stream().map(Enum::name).sorted().collect(Collectors.joining(", ")));
+        }
     }
 
     /** Returns the symbolic values of all settings, such as {@code NODE} and {@code AUTO}. */

@@ -7,6 +7,7 @@ import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.explain.Explanation.Asked;
 import io.stowage.engine.explain.Explanation.Candidate;
+import io.stowage.engine.explain.Explanation.Item;
 import io.stowage.engine.explain.Explanation.Segment;
 import io.stowage.engine.explain.Explanation.Step;
 import io.stowage.engine.placement.PlacementTrace;
@@ -21,12 +22,13 @@ public final class ChoiceExplanation {
     private ChoiceExplanation() {}
 
     public static String of(
-            final Explanation explanation, final Asked request, final Segment segment, final boolean isFirst) {
+            final Explanation explanation, final Item item, final Segment segment, final boolean isFirst) {
+        final Asked request = item.asked();
         final List<String> parts = new ArrayList<>();
         final Step step = segment.steps().getLast();
         if (step.scope() == PlacementTrace.SCOPE_CRITICAL) {
             parts.add("this domain has so much of the free space that every further extent needs it");
-            parts.add(group(explanation, step));
+            parts.add(group(item, step));
             parts.add(load(explanation, request, segment, step));
             return String.join("; ", parts);
         }
@@ -52,7 +54,7 @@ public final class ChoiceExplanation {
                     });
         }
         parts.add(level(segment, step, isFirst && request.existing().isEmpty()));
-        parts.add(group(explanation, step));
+        parts.add(group(item, step));
         parts.add(load(explanation, request, segment, step));
         parts.addAll(degradedNotes(segment));
         return String.join("; ", parts);
@@ -114,9 +116,9 @@ public final class ChoiceExplanation {
         };
     }
 
-    private static String group(final Explanation explanation, final Step step) {
+    private static String group(final Item item, final Step step) {
         final String mark =
-                "the high-water mark of " + Phrases.share(explanation.rules().highWaterPpm());
+                "the high-water mark of " + Phrases.share(item.rules().highWaterPpm());
         return switch (step.group()) {
             case PlacementTrace.GROUP_BELOW_HIGH_WATER -> "stays below " + mark;
             case PlacementTrace.GROUP_AMPLE -> "above " + mark + ", because no candidate is below it";

@@ -170,7 +170,7 @@ public final class ExplanationJson {
         }
         return Json.object(
                 "chunk", s.chosen().place().chunk(),
-                "why", ChoiceExplanation.of(explanation, item.asked(), s, isFirst),
+                "why", ChoiceExplanation.of(explanation, item, s, isFirst),
                 "scope", scope(s.steps().getLast().scope()),
                 "group", group(s.steps().getLast().group()),
                 "level", level(s.steps().getLast().level()),

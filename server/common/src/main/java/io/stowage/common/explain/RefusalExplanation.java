@@ -201,7 +201,7 @@ public final class RefusalExplanation {
                 : "extent " + item.extents().size() + " of " + Text.count(request.extents());
         lines.add(extent + " needs " + needed + " " + others + (needed == 1 ? unit : unit + "s") + ' '
                 + withFreeSpace(explanation, request) + "; " + ShortfallText.have(have));
-        final String lacks = lacks(funnel);
+        final String lacks = lacks(funnel, item.rules());
         if (!lacks.isEmpty()) {
             lines.add(lacks);
         }
@@ -235,11 +235,19 @@ public final class RefusalExplanation {
                 request.provision() == Provision.THIN);
     }
 
-    private static String lacks(final Funnel funnel) {
+    private static String lacks(final Funnel funnel, final Explanation.PoolRules rules) {
         final List<String> parts = new ArrayList<>();
         add(parts, funnel, Lack.RESERVE, "down to the reserve");
-        add(parts, funnel, Lack.THIN_WATERMARK, "up to the thin watermark");
-        add(parts, funnel, Lack.OVERSUBSCRIPTION, "up to the thin oversubscription limit");
+        add(
+                parts,
+                funnel,
+                Lack.THIN_WATERMARK,
+                "up to the thin watermark of " + Phrases.share(rules.thinWatermarkPpm()));
+        add(
+                parts,
+                funnel,
+                Lack.OVERSUBSCRIPTION,
+                "up to the thin oversubscription limit of " + Phrases.share(rules.oversubscriptionPpm()));
         add(parts, funnel, Lack.PRIORITIZED_SHARE, "up to the limit for prioritized data");
         return parts.isEmpty() ? "" : "out of space: " + String.join(", ", parts);
     }

@@ -16,6 +16,7 @@ import io.stowage.engine.explain.Explanation.HeldBack;
 import io.stowage.engine.explain.Explanation.Item;
 import io.stowage.engine.explain.Explanation.Place;
 import io.stowage.engine.state.CopyLimit;
+import io.stowage.server.health.SettingText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -207,11 +208,20 @@ public final class Remedies {
 
     private void moreSlots(final int limit) {
         if (trial.grantsAfter(
-                t -> t.configure(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, limit + 1L), explanation, itemIndex)) {
+                t -> t.configure(item.rules(), ConfigKey.REPOSITION_LIMIT_PER_CHUNK, limit + 1L),
+                explanation,
+                itemIndex)) {
             remedies.add(new Remedy(
                     "letting chunks run more repositions at once",
-                    "stowage config set REPOSITION_LIMIT_PER_CHUNK " + (limit + 1)));
+                    setCommand(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, Integer.toString(limit + 1))));
         }
+    }
+
+    /** Returns the command that changes the value that applies to the item's pool. */
+    private String setCommand(final ConfigKey key, final String value) {
+        final Explanation.PoolRules rules = item.rules();
+        return "stowage config set " + key + ' ' + value
+                + (rules.overridden().contains(key) ? SettingText.poolOption(rules.name(), rules.pool()) : "");
     }
 
     private void noCopyCap(final CopyLimit nodeLimit) {
@@ -245,7 +255,7 @@ public final class Remedies {
         while (low + 1 < high) {
             final int middle = (low + high) / 2;
             if (trial.grantsAfter(
-                    t -> t.configure(ConfigKey.REBUILD_HEADROOM_MAX_PPM, middle * PPM_PER_PERCENT),
+                    t -> t.configure(item.rules(), ConfigKey.REBUILD_HEADROOM_MAX_PPM, middle * PPM_PER_PERCENT),
                     explanation,
                     itemIndex)) {
                 low = middle;
@@ -256,7 +266,7 @@ public final class Remedies {
         if (low > 0) {
             remedies.add(new Remedy(
                     "reserving at most " + low + " % of the pool for rebuilds",
-                    "stowage config set REBUILD_HEADROOM_MAX_PPM " + low + "%"));
+                    setCommand(ConfigKey.REBUILD_HEADROOM_MAX_PPM, low + "%")));
         }
     }
 
@@ -266,13 +276,14 @@ public final class Remedies {
         }
         for (int level = item.headroom().level().ordinal() - 1; level >= 0; level--) {
             final int value = level;
-            if (trial.grantsAfter(t -> t.configure(ConfigKey.REBUILD_HEADROOM, value), explanation, itemIndex)) {
+            if (trial.grantsAfter(
+                    t -> t.configure(item.rules(), ConfigKey.REBUILD_HEADROOM, value), explanation, itemIndex)) {
                 final RebuildHeadroom.Level kept = RebuildHeadroom.Level.of(level);
                 remedies.add(new Remedy(
                         kept == RebuildHeadroom.Level.NONE
                                 ? "reserving no space for rebuilds"
                                 : "reserving space to rebuild only a " + Phrases.name(kept),
-                        "stowage config set REBUILD_HEADROOM " + kept));
+                        setCommand(ConfigKey.REBUILD_HEADROOM, kept.name())));
                 return;
             }
         }

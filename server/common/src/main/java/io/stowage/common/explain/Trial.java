@@ -114,6 +114,15 @@ public final class Trial implements AutoCloseable {
         copy.configure(operator, key, value);
     }
 
+    /** Changes the value that applies to a pool in the trial's copy: its override if it has one, or else the cluster's. */
+    void configure(final Explanation.PoolRules pool, final ConfigKey key, final long value) {
+        if (pool.overridden().contains(key)) {
+            copy.configure(operator, pool.pool(), key, value);
+        } else {
+            configure(key, value);
+        }
+    }
+
     /**
      * Returns a chunk to service in the trial's copy of the state, by ending its maintenance, isolation and removal.
      */

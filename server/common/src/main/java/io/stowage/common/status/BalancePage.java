@@ -20,6 +20,7 @@ import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MoveText;
 import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SettingText;
 import io.stowage.server.health.SurvivalText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,12 +39,14 @@ public final class BalancePage {
     private final BlockingQueries state;
     private final Fleet fleet;
     private final DataSafety safety;
+    private final SettingText settings;
     private final Lines lines = new Lines();
 
     private BalancePage(final BlockingQueries state) {
         this.state = state;
         fleet = Fleet.of(state);
         safety = DataSafety.of(state);
+        settings = SettingText.of(state);
     }
 
     /** The key by which refused moves are grouped: the source node, and the latest refusal of each of its chunks. */
@@ -72,21 +75,23 @@ public final class BalancePage {
     }
 
     /** Adds the opening lines for one tier of a pool: its name, balance state and hint. */
-    public static void addState(final Lines lines, final Fleet fleet, final BalanceRow row) {
+    public static void addState(
+            final Lines lines, final Fleet fleet, final SettingText settings, final BalanceRow row) {
         lines.gap()
                 .add("pool", fleet.poolName(row.pool()) + ", " + row.tier() + " tier")
                 .add("state", row.state() + ": " + MoveText.why(row))
-                .add("remedy", MoveText.remedy(row.state()));
+                .add("remedy", MoveText.remedy(row.state(), row.pool(), settings));
     }
 
-    public static Map<String, @Nullable Object> json(final Fleet fleet, final BalanceRow row) {
+    public static Map<String, @Nullable Object> json(
+            final Fleet fleet, final SettingText settings, final BalanceRow row) {
         return Json.object(
                 "pool", row.pool(),
                 "name", fleet.poolName(row.pool()),
                 "tier", row.tier(),
                 "state", row.state(),
                 "why", MoveText.why(row),
-                "hint", MoveText.remedy(row.state()),
+                "hint", MoveText.remedy(row.state(), row.pool(), settings),
                 "toMoveBytes", row.toMoveBytes(),
                 "underWayBytes", row.underWayBytes(),
                 "movedBytes", row.movedBytes(),
@@ -151,7 +156,7 @@ public final class BalancePage {
                 .map(TargetRow::chunk)
                 .toList();
         final List<Map.Entry<Refused, Long>> refused = refused(isEven ? List.of() : targets);
-        addState(lines, fleet, row);
+        addState(lines, fleet, settings, row);
         lines.add(
                 "fill",
                 MoveText.fill(row.emptiestPpm(), row.fullestPpm())
@@ -182,7 +187,7 @@ public final class BalancePage {
                         Lines.abbreviate(leftOut.stream().map(fleet::chunkName).toList()));
         final Optional<PoolSafety> spread = safety.pool(row.pool(), row.tier());
         spread.ifPresent(this::addSpread);
-        final Map<String, @Nullable Object> json = json(fleet, row);
+        final Map<String, @Nullable Object> json = json(fleet, settings, row);
         json.put("spread", spread.map(SafetyJson::pool).orElse(null));
         json.put("leftOut", leftOut);
         json.put(
@@ -202,7 +207,7 @@ public final class BalancePage {
         final List<String> words = new ArrayList<>();
         if (pool.poorlySpread() > 0) {
             words.add(SurvivalText.repair(row.repair()) + ": " + SurvivalText.progress(row));
-            words.add(SurvivalText.remedy(row));
+            words.add(SurvivalText.remedy(row, settings));
         } else if (row.known() && !pool.isEmpty()) {
             words.add("no repair is due"
                     + (row.movesDone() == 0 ? "" : "; the last one took " + Text.count(row.movesDone(), "move")));

@@ -1,6 +1,7 @@
 package io.stowage.common.status;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.HolderRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.common.text.Json;
@@ -40,7 +41,16 @@ public final class DrainBlockers {
         for (final int chunk : nonEmptyChunks) {
             state.holders(chunk).forEach(row -> holders.merge(row.em(), row, DrainBlockers::sum));
         }
-        blockers = Blockers.of(state);
+        blockers = Blockers.of(state, poolsOf(state, Set.copyOf(nonEmptyChunks)));
+    }
+
+    private static List<Integer> poolsOf(final BlockingQueries state, final Set<Integer> chunks) {
+        return (chunks.isEmpty() ? List.<ChunkRow>of() : state.chunks())
+                .stream()
+                        .filter(row -> chunks.contains(row.chunk()))
+                        .map(ChunkRow::pool)
+                        .distinct()
+                        .toList();
     }
 
     /**

@@ -40,6 +40,7 @@ public final class PoolAfterRemoval {
     private final List<ConfigRow> config;
     private final List<ChunkRow> remaining;
 
+    /** Prepares the simulation. {@code config} holds the settings that apply to the pool. */
     public PoolAfterRemoval(
             final Fleet fleet, final List<ConfigRow> config, final int pool, final Set<Integer> removed) {
         this.fleet = fleet;
@@ -77,7 +78,8 @@ public final class PoolAfterRemoval {
             final boolean isTouched = removed.stream()
                     .anyMatch(chunk -> chunk.pool() == headroom.pool() && capacity(chunk, headroom.tier()) > 0);
             if (isTouched && headroom.newBytes() > 0 && loss != null) {
-                final String warning = new PoolAfterRemoval(fleet, operator.config(), headroom.pool(), chunks)
+                final String warning = new PoolAfterRemoval(
+                                fleet, operator.poolSettings().of(headroom.pool()), headroom.pool(), chunks)
                         .warning(
                                 headroom,
                                 loss.loss().widest(),

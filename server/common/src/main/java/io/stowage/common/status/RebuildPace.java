@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Says what limits a cluster's rebuild, and how long the rebuild takes under those limits. */
 public final class RebuildPace {
     /** The pace of a rebuild that nothing limits, or of a server that is too old to say. */
-    public static final RebuildPace NONE = new RebuildPace(List.of(), List.of(), Fleet.NONE);
+    public static final RebuildPace NONE = new RebuildPace(List.of(), List.of(), Fleet.NONE, UnaryOperator.identity());
 
     private static final long HOUR_MS = 3_600_000;
 
@@ -52,7 +53,14 @@ public final class RebuildPace {
 
     private final Fleet fleet;
 
-    RebuildPace(final List<RebuildLimitRow> limits, final List<RecoveryRow> recovery, final Fleet fleet) {
+    /** Adds the values of the settings that a remedy names. */
+    private final UnaryOperator<String> withValues;
+
+    RebuildPace(
+            final List<RebuildLimitRow> limits,
+            final List<RecoveryRow> recovery,
+            final Fleet fleet,
+            final UnaryOperator<String> withValues) {
         final Map<Integer, RecoveryRow> work = recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
         causes = limits.stream()
                 .filter(row -> !row.remedy().isEmpty() && work.containsKey(row.em()))
@@ -65,6 +73,7 @@ public final class RebuildPace {
                 .sorted(Comparator.comparingLong(cause -> -cause.missing()))
                 .toList();
         this.fleet = fleet;
+        this.withValues = withValues;
     }
 
     /** Returns each cause with its remedy and extent managers, as JSON. */
@@ -73,7 +82,7 @@ public final class RebuildPace {
                 .map(cause -> Json.object(
                         "limit", cause.limit,
                         "cause", describe(cause),
-                        "remedy", cause.first().remedy(),
+                        "remedy", withValues.apply(cause.first().remedy()),
                         "missing", cause.missing(),
                         "ems", cause.ems.stream().map(em -> em.row.em()).toList(),
                         "node", cause.first().node() == 0 ? null : cause.first().node()))
@@ -83,7 +92,7 @@ public final class RebuildPace {
     void addLines(final List<String> lines) {
         for (final Cause cause : causes) {
             lines.add("limit     " + describe(cause));
-            lines.add("remedy    " + cause.first().remedy());
+            lines.add("remedy    " + withValues.apply(cause.first().remedy()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.ObstacleRow;
+import io.stowage.client.blocking.PoolSettings;
 import io.stowage.client.blocking.RecoveryRow;
 import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.codecs.ConfigKey;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param obstacles the extent managers that have lost data or are unresponsive.
  * @param known all missing segments, including those that no extent manager has reported.
  * @param steering the number and average duration of the running segment copies.
- * @param slots the limit on concurrent copies, summed over all healthy chunks.
+ * @param slots the limit on concurrent copies, summed over all healthy chunks. If pools override the limit, only
+ *     those with a rebuild count.
  * @param pace what limits the rebuild.
  * @param nodesOfUnknownSpeed the nodes whose link does not limit their copies, because its speed is not known.
  */
@@ -51,6 +53,7 @@ public record Recovery(
     private static final double WORST_CASE_FACTOR = 1.2;
 
     private static final int MAX_NAMED_NODES = 5;
+    private static final ConfigKey SLOTS = ConfigKey.REPOSITION_LIMIT_PER_CHUNK;
 
     /**
      * Builds the rebuild progress from previously queried cluster state, and additionally queries each chunk's running
@@ -58,16 +61,14 @@ public record Recovery(
      */
     public static Recovery of(final BlockingQueries operator, final Observation observation) {
         final Fleet fleet = observation.withFleet(operator).fleet();
-        final List<Integer> alive = fleet.chunks().stream()
-                .filter(chunk -> chunk.health() == Health.HEALTHY)
-                .map(ChunkRow::chunk)
+        final PoolSettings settings = observation.settings().settings();
+        final List<Integer> pools = observation.rebuildingPools();
+        // If pools differ, the slots of the others would hide a pool that has few or none.
+        final boolean isUniform = settings.overridesOf(SLOTS).isEmpty();
+        final List<ChunkRow> alive = fleet.chunks().stream()
+                .filter(chunk -> chunk.health() == Health.HEALTHY && (isUniform || pools.contains(chunk.pool())))
                 .toList();
         final Map<Integer, Integer> slots = operator.slots();
-        final long limit = operator.config().stream()
-                .filter(row -> row.key() == ConfigKey.REPOSITION_LIMIT_PER_CHUNK)
-                .findFirst()
-                .orElseThrow()
-                .value();
         // The cause of a blocked rebuild has its own finding. Only the lack of space is also a limit.
         final boolean isBlocked = RebuildBlocker.of(observation)
                 .filter(blocker -> blocker != RebuildBlocker.NO_PLACEMENT)
@@ -77,11 +78,19 @@ public record Recovery(
                 observation.obstacles(),
                 MissingSegments.of(observation),
                 observation.steering(),
-                alive.size() * limit,
-                alive.stream().mapToLong(chunk -> slots.getOrDefault(chunk, 0)).sum(),
+                alive.stream()
+                        .mapToLong(chunk -> settings.value(chunk.pool(), SLOTS).orElseThrow())
+                        .sum(),
+                alive.stream()
+                        .mapToLong(chunk -> slots.getOrDefault(chunk.chunk(), 0))
+                        .sum(),
                 isBlocked
                         ? RebuildPace.NONE
-                        : new RebuildPace(observation.rebuildLimits(), observation.recovery(), fleet),
+                        : new RebuildPace(
+                                observation.rebuildLimits(),
+                                observation.recovery(),
+                                fleet,
+                                remedy -> observation.settings().withValues(remedy, pools)),
                 nodesOfUnknownSpeed(operator, fleet));
     }
 

@@ -8,6 +8,7 @@ import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.OverrideRow;
 import io.stowage.client.blocking.PeerRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.RecoveryRow;
@@ -252,5 +253,12 @@ public final class Rows {
                 .with("minimum", c.minimum())
                 .with("maximum", c.maximum())
                 .with("changed", c.changed());
+    }
+
+    /** Converts the overrides of one setting. */
+    public static List<Map<String, @Nullable Object>> overrides(final List<OverrideRow> rows) {
+        return rows.stream()
+                .map(row -> Json.object("pool", row.pool(), "name", row.poolName(), "value", row.value()))
+                .toList();
     }
 }

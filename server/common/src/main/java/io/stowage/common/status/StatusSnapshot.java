@@ -272,7 +272,7 @@ public final class StatusSnapshot {
                 "to rebuild: " + recovery.missingByRedundancy(),
                 Text.count(observation.steering().repositions(), "reposition") + " running");
         rebuild.put("missing", recovery.known().segments());
-        rebuild.put("blockedBy", blocker.map(RebuildBlocker::cause).orElse(null));
+        rebuild.put("blockedBy", blocker.map(each -> each.cause(observation)).orElse(null));
         rebuild.put("limits", recovery.pace().json());
         return rebuild;
     }

@@ -3,8 +3,10 @@ package io.stowage.common.timeline;
 import static io.stowage.common.timeline.EventKind.HEALTH;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
+import io.stowage.codecs.SetPoolConfigDecoder;
 import io.stowage.common.journal.AppliedCommand;
 import io.stowage.server.health.Concern;
 import io.stowage.server.health.Diagnosis;
@@ -69,6 +71,8 @@ final class HealthEvents implements EventSource {
     public void afterEntry(final AppliedCommand command, final BlockingQueries state) {
         // A setting or licence can cause a finding that ends within a minute.
         final boolean isChange = command.templateId() == SetConfigDecoder.TEMPLATE_ID
+                || command.templateId() == SetPoolConfigDecoder.TEMPLATE_ID
+                || command.templateId() == ResetPoolConfigDecoder.TEMPLATE_ID
                 || command.templateId() == SetLicenceDecoder.TEMPLATE_ID;
         if (!checks.isDue(command.timeMs()) && !(isChange && changeChecks.isDue(command.timeMs()))) {
             return;

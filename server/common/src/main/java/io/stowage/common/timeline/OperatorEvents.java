@@ -5,16 +5,20 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.PauseRebalanceDecoder;
+import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.SetConfigDecoder;
+import io.stowage.codecs.SetPoolConfigDecoder;
 import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.journal.AppliedCommand;
 import io.stowage.common.journal.ItemResult;
 import io.stowage.engine.audit.AuditRecorder;
 import io.stowage.engine.command.CommandShape;
 import io.stowage.engine.state.Setting;
+import io.stowage.server.health.Fleet;
 import io.stowage.server.health.Level;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -63,6 +67,13 @@ final class OperatorEvents implements EventSource {
                     name + " by " + command.sender() + " was refused with " + codes + details + '.');
         } else if (command.templateId() == SetConfigDecoder.TEMPLATE_ID) {
             addSetting(command);
+        } else if (command.templateId() == SetPoolConfigDecoder.TEMPLATE_ID) {
+            final SetPoolConfigDecoder set = command.decode(new SetPoolConfigDecoder());
+            final String value = ClusterSetting.text(set.key(), set.value());
+            addOverride(command, state, set.pool(), set.key(), "set to " + value);
+        } else if (command.templateId() == ResetPoolConfigDecoder.TEMPLATE_ID) {
+            final ResetPoolConfigDecoder reset = command.decode(new ResetPoolConfigDecoder());
+            addOverride(command, state, reset.pool(), reset.key(), "reset to the cluster's value");
         } else if (!OF_CHUNKS.contains(name) && (audit != null || !name.equals("CheckStop"))) {
             // The audit trail leaves out the stop checks that change nothing.
             final String words = words(name, command);
@@ -82,6 +93,18 @@ final class OperatorEvents implements EventSource {
                     key + " was changed from " + ClusterSetting.text(key, old) + " to "
                             + ClusterSetting.text(key, set.value()) + " by " + command.sender() + '.');
         }
+    }
+
+    private void addOverride(
+            final AppliedCommand command,
+            final BlockingQueries state,
+            final long pool,
+            final ConfigKey key,
+            final String change) {
+        final String subject = key + " of pool " + new Fleet(List.of(), List.of(), state.pools()).poolName((int) pool);
+        summary.add(
+                Topic.ofSentences(EventKind.SETTING, Level.OK, subject + " was changed"),
+                subject + " was " + change + " by " + command.sender() + '.');
     }
 
     private static String words(final String name, final AppliedCommand command) {

@@ -105,8 +105,9 @@ final class RebuildEvents implements EventSource {
     }
 
     private static String obstacle(final BlockingQueries state) {
-        return RebuildBlocker.of(Observation.ofPast(state))
-                .map(blocker -> ": " + blocker.cause())
+        final Observation seen = Observation.ofPast(state);
+        return RebuildBlocker.of(seen)
+                .map(blocker -> ": " + blocker.cause(seen))
                 .orElse("");
     }
 

@@ -36,6 +36,7 @@ import io.stowage.server.health.Holdings;
 import io.stowage.server.health.Level;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.SettingText;
 import io.stowage.server.health.UnresponsiveFindings;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ class DiagnosisTest {
                     holdings,
                     new ExtentSize(256 << 20, 50_000),
                     true,
-                    false,
+                    SettingText.NONE,
                     List.of(),
                     List.of(),
                     Moves.NONE,

@@ -165,7 +165,7 @@ final class StateDifference implements Page {
                 && !field.equals("key")
                 && !(row.kind() == StateListing.Kind.SETTING && RANGE.contains(field))
                 && (row.change() == StateChanges.Change.CHANGED
-                        || row.kind() == StateListing.Kind.SETTING
+                        || isSetting(row)
                         || !(value.isEmpty() || value.equals("0")));
     }
 
@@ -181,8 +181,10 @@ final class StateDifference implements Page {
         if (value.isEmpty()) {
             return "none";
         }
-        if (row.kind() == StateListing.Kind.SETTING && field.equals("value")) {
-            return ClusterSetting.text(ConfigKey.valueOf(row.key()), Long.parseLong(value));
+        if (isSetting(row) && field.equals("value")) {
+            // The key of an override starts with its pool.
+            final String key = row.key().substring(row.key().indexOf(' ') + 1);
+            return ClusterSetting.text(ConfigKey.valueOf(key), Long.parseLong(value));
         }
         if (isBytes(row.kind(), field)) {
             return Text.bytes(Long.parseLong(value));
@@ -190,6 +192,10 @@ final class StateDifference implements Page {
         return TIMES.contains(field) && !value.equals("0")
                 ? Instant.ofEpochMilli(Long.parseLong(value)).toString()
                 : value;
+    }
+
+    private static boolean isSetting(final StateChanges.Row row) {
+        return row.kind() == StateListing.Kind.SETTING || row.kind() == StateListing.Kind.OVERRIDE;
     }
 
     private static boolean isBytes(final StateListing.Kind kind, final String field) {

@@ -8,6 +8,7 @@ import io.stowage.codecs.LicenceQueryEncoder;
 import io.stowage.codecs.MemberListQueryEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.NodesQueryEncoder;
+import io.stowage.codecs.PoolConfigQueryEncoder;
 import io.stowage.codecs.PoolsQueryEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SpaceQueryEncoder;
@@ -48,6 +49,8 @@ public final class StateListing {
     public enum Kind {
         /** Settings of the cluster. */
         SETTING("key", ""),
+        /** Settings that pools override. */
+        OVERRIDE("pool", "key"),
         /** The member list, with each member's host. */
         MEMBER("member", ""),
         /** The licence. */
@@ -139,6 +142,7 @@ public final class StateListing {
     private int encode(final Engine engine, final Kind kind, final long after) {
         final MessageEncoderFlyweight message = switch (kind) {
             case SETTING -> begin(new ConfigQueryEncoder());
+            case OVERRIDE -> begin(new PoolConfigQueryEncoder()).after(after);
             case MEMBER -> begin(new MemberListQueryEncoder());
             case LICENCE -> begin(new LicenceQueryEncoder());
             case DOMAIN -> begin(new TopologyQueryEncoder()).after(after);

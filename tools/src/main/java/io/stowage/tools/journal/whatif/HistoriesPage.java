@@ -1,6 +1,5 @@
 package io.stowage.tools.journal.whatif;
 
-import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ResultCode;
 import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.journal.CommandSchema;
@@ -118,8 +117,8 @@ final class HistoriesPage implements Page {
 
     private Map<String, String> settings() {
         final Map<String, String> all = new LinkedHashMap<>();
-        for (final Map.Entry<ConfigKey, Long> each : changes.settings().entrySet()) {
-            all.put(each.getKey().name(), ClusterSetting.text(each.getKey(), each.getValue()));
+        for (final SettingChange each : changes.settings()) {
+            all.put(each.name(), ClusterSetting.text(each.key(), each.value()));
         }
         all.putAll(changes.limits());
         return all;

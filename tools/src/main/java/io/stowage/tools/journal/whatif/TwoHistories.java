@@ -37,7 +37,7 @@ final class TwoHistories {
 
     private final Engine engine;
     private final Engine other;
-    private final WhatIfSettings changes;
+    private final ChangeSchedule changes;
     private final CommandSchema schema;
     private final StateListing listing;
     private final ChunkDomains domains;
@@ -49,7 +49,6 @@ final class TwoHistories {
     private final Translator translator;
     private long entries;
     private long skippedSettings;
-    private boolean isChanged;
     private @Nullable Divergence divergence;
 
     /** Starts from two engines in the same state. The caller remains responsible for closing them. */
@@ -61,7 +60,7 @@ final class TwoHistories {
             final CommandSchema schema) {
         this.engine = engine;
         this.other = other;
-        this.changes = changes;
+        this.changes = new ChangeSchedule(changes.settings(), other);
         this.schema = schema;
         listing = new StateListing(schema);
         domains = new ChunkDomains(listing);
@@ -96,7 +95,7 @@ final class TwoHistories {
      * compares and counts their responses. The latter skips an entry that sets one of the changed settings.
      */
     void apply(final JournalEntry entry) {
-        applyOverrides();
+        applyChanges();
         entries++;
         answers.clear();
         otherAnswers.clear();
@@ -106,23 +105,26 @@ final class TwoHistories {
             return;
         }
         applyToOther(entry, translator.translate(entry, answers, divergence != null));
+        changes.onApplied(entry.frame());
         if (divergence == null && !answers.isSameAs(otherAnswers)) {
             divergence = new Divergence(entry, entries, answers.all(), otherAnswers.all());
         }
         tally(entry);
     }
 
+    /** Ends the comparison. Throws if a changed setting could not be applied at any point. */
+    void finish() {
+        applyChanges();
+        changes.requireAllMade();
+    }
+
     /**
-     * Applies the overridden settings to the what-if engine once, as soon as the cluster has started. The commands use
-     * the unused positions between two log entries.
+     * Applies each changed setting to the what-if engine as soon as that accepts it. The commands use the unused
+     * positions between two log entries.
      */
-    private void applyOverrides() {
-        if (isChanged || !engine.isStarted()) {
-            return;
-        }
-        isChanged = true;
+    private void applyChanges() {
         final long position = engine.position();
-        final List<DirectBuffer> commands = changes.commands(other);
+        final List<DirectBuffer> commands = changes.takeDue();
         for (int i = 0; i < commands.size(); i++) {
             final DirectBuffer frame = commands.get(i);
             other.onEntry(

@@ -57,8 +57,9 @@ public final class WhatIfJournal implements Runnable {
             required = true,
             paramLabel = "KEY=VALUE",
             description =
-                    "A cluster setting as in 'config set', or an engine limit as in limits.chunks=100. Repeatable. Recorded"
-                            + " changes to the same setting are skipped.")
+                    "A cluster setting as in 'config set', a pool's own as in fast:HIGH_WATER_PPM=80%%, or an engine limit as in"
+                            + " limits.chunks=100. Repeatable. Recorded changes to the same setting are skipped. Pools keep"
+                            + " their recorded overrides of a cluster setting.")
     private Map<String, String> texts = new LinkedHashMap<>();
 
     @Option(
@@ -169,6 +170,7 @@ public final class WhatIfJournal implements Runnable {
                 }
             }
         }
+        both.finish();
         if (both.samples().isEmpty()
                 || both.samples().getLast().position() != both.engine().position()) {
             both.sample();
