@@ -640,11 +640,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(148));
+            dimensions.blockLength(static_cast<std::uint16_t>(149));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 148;
+            m_blockLength = 149;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -658,7 +658,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 148;
+            return 149;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -2574,6 +2574,71 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *survivalRuleMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t survivalRuleId() SBE_NOEXCEPT
+        {
+            return 91;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t survivalRuleSinceVersion() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD bool survivalRuleInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= survivalRuleSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t survivalRuleEncodingOffset() SBE_NOEXCEPT
+        {
+            return 148;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t survivalRuleEncodingLength() SBE_NOEXCEPT
+        {
+            return 1;
+        }
+
+        SBE_NODISCARD std::uint8_t survivalRuleRaw() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 8)
+            {
+                return static_cast<std::uint8_t>(255);
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 148, sizeof(std::uint8_t));
+            return (val);
+        }
+
+        SBE_NODISCARD SurvivalRule::Value survivalRule() const
+        {
+            if (m_actingVersion < 8)
+            {
+                return SurvivalRule::NULL_VALUE;
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 148, sizeof(std::uint8_t));
+            return SurvivalRule::get((val));
+        }
+
+        Rows &survivalRule(const SurvivalRule::Value value) SBE_NOEXCEPT
+        {
+            std::uint8_t val = (value);
+            std::memcpy(m_buffer + m_offset + 148, &val, sizeof(std::uint8_t));
+            return *this;
+        }
+
         template<typename CharT, typename Traits>
         friend std::basic_ostream<CharT, Traits> & operator << (
             std::basic_ostream<CharT, Traits> &builder, Rows &writer)
@@ -2693,6 +2758,10 @@ public:
             builder << ", ";
             builder << R"("unexplainedEm": )";
             builder << +writer.unexplainedEm();
+
+            builder << ", ";
+            builder << R"("survivalRule": )";
+            builder << '"' << writer.survivalRule() << '"';
 
             builder << '}';
 

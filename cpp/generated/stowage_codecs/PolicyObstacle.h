@@ -38,6 +38,7 @@ public:
         SPREAD = static_cast<std::uint8_t>(4),
         UNKNOWN_LOCATION = static_cast<std::uint8_t>(5),
         REDUNDANCY = static_cast<std::uint8_t>(6),
+        SURVIVAL_RULE = static_cast<std::uint8_t>(7),
         SBE_UNKNOWN = static_cast<std::uint8_t>(255),
         NULL_VALUE = static_cast<std::uint8_t>(255)
     };
@@ -53,6 +54,7 @@ public:
             case static_cast<std::uint8_t>(4): return SPREAD;
             case static_cast<std::uint8_t>(5): return UNKNOWN_LOCATION;
             case static_cast<std::uint8_t>(6): return REDUNDANCY;
+            case static_cast<std::uint8_t>(7): return SURVIVAL_RULE;
             case static_cast<std::uint8_t>(255): return NULL_VALUE;
         }
 
@@ -70,6 +72,7 @@ public:
             case SPREAD: return "SPREAD";
             case UNKNOWN_LOCATION: return "UNKNOWN_LOCATION";
             case REDUNDANCY: return "REDUNDANCY";
+            case SURVIVAL_RULE: return "SURVIVAL_RULE";
             case NULL_VALUE: return "NULL_VALUE";
         }
 

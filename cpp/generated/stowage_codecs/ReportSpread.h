@@ -504,11 +504,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(141));
+            dimensions.blockLength(static_cast<std::uint16_t>(146));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 141;
+            m_blockLength = 146;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -522,7 +522,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 141;
+            return 146;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1727,6 +1727,139 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *ruleUnmetMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t ruleUnmetId() SBE_NOEXCEPT
+        {
+            return 30;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t ruleUnmetSinceVersion() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD bool ruleUnmetInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= ruleUnmetSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t ruleUnmetEncodingOffset() SBE_NOEXCEPT
+        {
+            return 141;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t ruleUnmetNullValue() SBE_NOEXCEPT
+        {
+            return SBE_NULLVALUE_UINT32;
+        }
+
+        static SBE_CONSTEXPR std::uint32_t ruleUnmetMinValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0x0);
+        }
+
+        static SBE_CONSTEXPR std::uint32_t ruleUnmetMaxValue() SBE_NOEXCEPT
+        {
+            return UINT32_C(0xfffffffe);
+        }
+
+        static SBE_CONSTEXPR std::size_t ruleUnmetEncodingLength() SBE_NOEXCEPT
+        {
+            return 4;
+        }
+
+        SBE_NODISCARD std::uint32_t ruleUnmet() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 8)
+            {
+                return UINT32_C(0xffffffff);
+            }
+
+            std::uint32_t val;
+            std::memcpy(&val, m_buffer + m_offset + 141, sizeof(std::uint32_t));
+            return SBE_LITTLE_ENDIAN_ENCODE_32(val);
+        }
+
+        Rows &ruleUnmet(const std::uint32_t value) SBE_NOEXCEPT
+        {
+            std::uint32_t val = SBE_LITTLE_ENDIAN_ENCODE_32(value);
+            std::memcpy(m_buffer + m_offset + 141, &val, sizeof(std::uint32_t));
+            return *this;
+        }
+
+        SBE_NODISCARD static const char *survivalRuleMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t survivalRuleId() SBE_NOEXCEPT
+        {
+            return 31;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t survivalRuleSinceVersion() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD bool survivalRuleInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= survivalRuleSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t survivalRuleEncodingOffset() SBE_NOEXCEPT
+        {
+            return 145;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t survivalRuleEncodingLength() SBE_NOEXCEPT
+        {
+            return 1;
+        }
+
+        SBE_NODISCARD std::uint8_t survivalRuleRaw() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 8)
+            {
+                return static_cast<std::uint8_t>(255);
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 145, sizeof(std::uint8_t));
+            return (val);
+        }
+
+        SBE_NODISCARD SurvivalRule::Value survivalRule() const
+        {
+            if (m_actingVersion < 8)
+            {
+                return SurvivalRule::NULL_VALUE;
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 145, sizeof(std::uint8_t));
+            return SurvivalRule::get((val));
+        }
+
+        Rows &survivalRule(const SurvivalRule::Value value) SBE_NOEXCEPT
+        {
+            std::uint8_t val = (value);
+            std::memcpy(m_buffer + m_offset + 145, &val, sizeof(std::uint8_t));
+            return *this;
+        }
+
         template<typename CharT, typename Traits>
         friend std::basic_ostream<CharT, Traits> & operator << (
             std::basic_ostream<CharT, Traits> &builder, Rows &writer)
@@ -1810,6 +1943,14 @@ public:
             builder << ", ";
             builder << R"("pinsRefused": )";
             builder << +writer.pinsRefused();
+
+            builder << ", ";
+            builder << R"("ruleUnmet": )";
+            builder << +writer.ruleUnmet();
+
+            builder << ", ";
+            builder << R"("survivalRule": )";
+            builder << '"' << writer.survivalRule() << '"';
 
             builder << '}';
 

@@ -504,11 +504,11 @@ public:
             m_buffer = buffer;
             m_bufferLength = bufferLength;
             GroupSizeEncoding dimensions(buffer, *pos, bufferLength, actingVersion);
-            dimensions.blockLength(static_cast<std::uint16_t>(37));
+            dimensions.blockLength(static_cast<std::uint16_t>(38));
             dimensions.numInGroup(static_cast<std::uint16_t>(count));
             m_index = 0;
             m_count = count;
-            m_blockLength = 37;
+            m_blockLength = 38;
             m_actingVersion = actingVersion;
             m_initialPosition = *pos;
             m_positionPtr = pos;
@@ -522,7 +522,7 @@ public:
 
         static SBE_CONSTEXPR std::uint64_t sbeBlockLength() SBE_NOEXCEPT
         {
-            return 37;
+            return 38;
         }
 
         SBE_NODISCARD std::uint64_t sbeActingBlockLength() SBE_NOEXCEPT
@@ -1497,6 +1497,71 @@ public:
             return *this;
         }
 
+        SBE_NODISCARD static const char *forRebuildMetaAttribute(const MetaAttribute metaAttribute) SBE_NOEXCEPT
+        {
+            switch (metaAttribute)
+            {
+                case MetaAttribute::PRESENCE: return "optional";
+                default: return "";
+            }
+        }
+
+        static SBE_CONSTEXPR std::uint16_t forRebuildId() SBE_NOEXCEPT
+        {
+            return 23;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::uint64_t forRebuildSinceVersion() SBE_NOEXCEPT
+        {
+            return 8;
+        }
+
+        SBE_NODISCARD bool forRebuildInActingVersion() SBE_NOEXCEPT
+        {
+            return m_actingVersion >= forRebuildSinceVersion();
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t forRebuildEncodingOffset() SBE_NOEXCEPT
+        {
+            return 37;
+        }
+
+        SBE_NODISCARD static SBE_CONSTEXPR std::size_t forRebuildEncodingLength() SBE_NOEXCEPT
+        {
+            return 1;
+        }
+
+        SBE_NODISCARD std::uint8_t forRebuildRaw() const SBE_NOEXCEPT
+        {
+            if (m_actingVersion < 8)
+            {
+                return static_cast<std::uint8_t>(255);
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 37, sizeof(std::uint8_t));
+            return (val);
+        }
+
+        SBE_NODISCARD BooleanType::Value forRebuild() const
+        {
+            if (m_actingVersion < 8)
+            {
+                return BooleanType::NULL_VALUE;
+            }
+
+            std::uint8_t val;
+            std::memcpy(&val, m_buffer + m_offset + 37, sizeof(std::uint8_t));
+            return BooleanType::get((val));
+        }
+
+        Items &forRebuild(const BooleanType::Value value) SBE_NOEXCEPT
+        {
+            std::uint8_t val = (value);
+            std::memcpy(m_buffer + m_offset + 37, &val, sizeof(std::uint8_t));
+            return *this;
+        }
+
         class Exclude
         {
         private:
@@ -2124,6 +2189,10 @@ public:
             builder << ", ";
             builder << R"("localNode": )";
             builder << +writer.localNode();
+
+            builder << ", ";
+            builder << R"("forRebuild": )";
+            builder << '"' << writer.forRebuild() << '"';
 
             builder << ", ";
             {

@@ -3,6 +3,7 @@ package io.stowage.client;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.wire.TableVersions;
 import java.time.Instant;
 import java.util.Locale;
@@ -145,10 +146,11 @@ public final class ResultText {
             case MOVE_LOWERS_SPREAD ->
                 "every possible destination would reduce the extent's spread; move another segment";
             case CLUSTER_WIDE_SETTING -> "the setting applies to the whole cluster, and no pool can override it";
-            case SURVIVAL_DOMAIN_FULL ->
-                "space is left only where SURVIVE_LOSS_OF forbids another segment of the extent";
+            case SURVIVAL_DOMAIN_FULL -> ofFullDomain(expected, found);
             case SURVIVAL_IMPOSSIBLE ->
-                "the pool has too few failure domains, or the extent too few segments, to meet SURVIVE_LOSS_OF";
+                survivalRule(expected) + ", but the pool has too few " + domainOf(expected)
+                        + "s for that, or the extent too little redundancy; add " + domainOf(expected)
+                        + "s, ask for more redundancy, or lower the rule";
             case SPREAD_AWAITED ->
                 "the chunks that would preserve the extent's spread are in maintenance, unresponsive or"
                         + " starting; try again later";
@@ -357,6 +359,27 @@ public final class ResultText {
             // message.
             default -> "the server gives reason " + reason + ", which this build cannot explain; upgrade the client";
         };
+    }
+
+    /** {@code rule} and {@code node} are 0 if the reply does not name them. */
+    private static String ofFullDomain(final long rule, final long node) {
+        final String domain = domainOf(rule);
+        if (node == 0) {
+            return survivalRule(rule) + ", but each " + domain
+                    + " that may take a segment is full; free or add space there, or lower the rule";
+        }
+        return survivalRule(rule) + ", but " + (rule == SurvivalRule.NODE.value() ? "" : "the " + domain + " of ")
+                + "node " + node + " is full; free or add space there, or lower the rule";
+    }
+
+    private static String survivalRule(final long rule) {
+        return "the data must survive the loss of a " + domainOf(rule) + " (SURVIVE_LOSS_OF)";
+    }
+
+    private static String domainOf(final long rule) {
+        return rule >= SurvivalRule.NODE.value() && rule <= SurvivalRule.ZONE.value()
+                ? SurvivalRule.get((short) rule).name().toLowerCase(Locale.ROOT)
+                : "failure domain";
     }
 
     private static String version(final long code) {

@@ -280,6 +280,7 @@
       <validValue name="SPREAD" description="The conversion would lower the spread">4</validValue>
       <validValue name="UNKNOWN_LOCATION" description="The attached node or preferred zone does not exist, or has no chunk">5</validValue>
       <validValue name="REDUNDANCY" sinceVersion="6" description="It does not apply the changed replica count or erasure code to existing extents">6</validValue>
+      <validValue name="SURVIVAL_RULE" sinceVersion="8" description="The extents would not meet SURVIVE_LOSS_OF; refused sinks and pins are in ReportSpread instead">7</validValue>
     </enum>
     <enum name="CopyLimitKind" encodingType="uint8" sinceVersion="8" description="How an extent manager limits its own concurrent copies">
       <validValue name="NOT_REPORTED" description="It does not say">0</validValue>
@@ -851,6 +852,7 @@
       <field name="partial" id="16" type="BooleanType" description="Grant what fits instead of refusing the item"/>
       <field name="strictSpread" id="17" type="BooleanType" description="Refuse with NO_DOMAIN rather than put two segments into one zone while the pool has a zone without a segment of the extent; likewise for racks, then bricks. The domains of all registered chunks of the pool count, regardless of their state, space and tiers. If a zone is preferred, segments may share zones"/>
       <field name="localNode" id="22" type="uint32" presence="optional" sinceVersion="4" description="Node where the volume is attached. Its emptiest chunk is preferred, unless prefer is set; 0: none"/>
+      <field name="forRebuild" id="23" type="BooleanType" presence="optional" sinceVersion="8" description="With SINK or ELEVATE: the extent changes tier because a missing segment has no destination in its own. SURVIVE_LOSS_OF is then met where possible, but refuses nothing"/>
       <group name="exclude" id="18" dimensionType="groupSizeEncoding" description="Chunks not to be used">
         <field name="chunk" id="19" type="uint32" description="Chunk id"/>
       </group>
@@ -1019,6 +1021,8 @@
       <field name="sinkBytes" id="27" type="uint64" description="PERFORMANCE only: nominal bytes of all segments of the extents that are due to sink"/>
       <field name="sinksRefused" id="28" type="uint32" description="PERFORMANCE only: extents that are due to sink, and whose last reservation for that was refused"/>
       <field name="pinsRefused" id="29" type="uint32" description="PERFORMANCE only: extents that should be pinned, and whose last reservation for that was refused"/>
+      <field name="ruleUnmet" id="30" type="uint32" presence="optional" sinceVersion="8" description="Extents with more segments in one domain than survivalRule allows. Stale and unreachable segments count too"/>
+      <field name="survivalRule" id="31" type="SurvivalRule" presence="optional" sinceVersion="8" description="The pool's rule in the chunk listing. Unless it is the pool's present rule, ruleUnmet is ignored"/>
     </group>
     <group name="checks" id="17" dimensionType="groupSizeEncoding" description="One entry for each stop check that this listing showed">
       <field name="example" id="18" type="int64" description="Id of one extent that would become unreadable"/>
@@ -1379,6 +1383,7 @@
     <field name="provision" id="8" type="Provision" description="Provision"/>
     <field name="priority" id="9" type="Priority" description="Priority"/>
     <field name="ecData" id="12" type="uint8" presence="optional" sinceVersion="8" description="k of EC(k,m), where m is segments minus k; 0: replicated, or not known"/>
+    <field name="strictSpread" id="13" type="BooleanType" presence="optional" sinceVersion="8" description="The placements were requested with strictSpread, so a chunk with less spread does not count as better. Release them yourself when the topology changes"/>
     <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="The chunks of all placements, concatenated; at most 1,024">
       <field name="chunk" id="11" type="uint32" description="Chunk id"/>
     </group>
@@ -1643,6 +1648,7 @@
       <field name="stopping" id="32" type="uint8" sinceVersion="4" description="The stop checks that include the chunk's node: bit n for check n. Check 0 belongs to the stop lock"/>
       <field name="loadKnown" id="33" type="BooleanType" sinceVersion="4" description="IOPS and bandwidth are current. If not, they are 0: the chunk is unresponsive or does not measure them"/>
       <field name="unexplainedEm" id="90" type="uint32" presence="optional" sinceVersion="6" description="An extent manager whose table does not account for some of its segments on this chunk; 0: none"/>
+      <field name="survivalRule" id="91" type="SurvivalRule" presence="optional" sinceVersion="8" description="SURVIVE_LOSS_OF in the chunk's pool. The safety version rises when it changes"/>
     </group>
   </sbe:message>
 
@@ -2059,6 +2065,9 @@
       <field name="sinksRefused" id="25" type="uint32" description="PERFORMANCE only: extents that are due to sink, and whose last reservation for that was refused"/>
       <field name="pinsRefused" id="26" type="uint32" description="PERFORMANCE only: extents that should be pinned, and whose last reservation for that was refused"/>
       <field name="locality" id="27" type="BalanceState" description="Whether replicas are being moved to their volumes' nodes, or why not. EVEN: no report counts any that wait or were refused; BLOCKED: all moves were refused"/>
+      <field name="survivalRule" id="28" type="SurvivalRule" presence="optional" sinceVersion="8" description="SURVIVE_LOSS_OF in this pool"/>
+      <field name="ruleUnmet" id="29" type="uint32" presence="optional" sinceVersion="8" description="Extents that are known not to meet that rule, by where their segments are"/>
+      <field name="ruleUnknown" id="30" type="uint32" presence="optional" sinceVersion="8" description="Further extents that may not meet it, because they may be degraded and their extent manager does not count ruleUnmet"/>
     </group>
   </sbe:message>
 

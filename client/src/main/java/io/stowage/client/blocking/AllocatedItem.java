@@ -5,6 +5,7 @@ import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.wire.Refusals;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -20,19 +21,31 @@ import java.util.List;
  *     full.
  */
 public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Integer>> locations, Funnel funnel) {
+    /** Why an item was not granted in full. */
+    private record Cause(Reason reason, boolean isPrioritizedShareReached, SurvivalRule rule, int fullDomainNode) {
+        static final Cause NONE = new Cause(Reason.NONE, false, SurvivalRule.NONE, 0);
+
+        static Cause of(final ReserveForAllocationReplyDecoder.ItemsDecoder item) {
+            final long node = item.fullDomainNode();
+            return new Cause(
+                    item.reason() == Reason.NULL_VAL ? Reason.NONE : item.reason(),
+                    item.prioritizedShareReached() == BooleanType.TRUE,
+                    item.survivalRule() == SurvivalRule.NULL_VAL ? SurvivalRule.NONE : item.survivalRule(),
+                    node == ReserveForAllocationReplyDecoder.ItemsDecoder.fullDomainNodeNullValue() ? 0 : (int) node);
+        }
+    }
+
     /**
      * A list of locations that also holds the item's refusal reason. Adding the reason as a record component would
      * break the record patterns of programs written for version 0.2.
      */
     private static final class Locations extends AbstractList<List<Integer>> {
         private final List<List<Integer>> extents;
-        private final Reason reason;
-        private final boolean isPrioritizedShareReached;
+        private final Cause cause;
 
-        Locations(final List<List<Integer>> extents, final Reason reason, final boolean isPrioritizedShareReached) {
+        Locations(final List<List<Integer>> extents, final Cause cause) {
             this.extents = extents;
-            this.reason = reason;
-            this.isPrioritizedShareReached = isPrioritizedShareReached;
+            this.cause = cause;
         }
 
         @Override
@@ -51,7 +64,7 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
      * older}
      */
     public Reason reason() {
-        return locations instanceof Locations withReason ? withReason.reason : Reason.NONE;
+        return cause().reason;
     }
 
     /**
@@ -59,14 +72,31 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
      * {@code PRIORITIZED_SHARE_PPM}; false if the server is of version 0.4 or older}
      */
     public boolean isPrioritizedShareReached() {
-        return locations instanceof Locations withReason && withReason.isPrioritizedShareReached;
+        return cause().isPrioritizedShareReached;
+    }
+
+    /**
+     * {@return the pool's survival rule if the reason is {@code SURVIVAL_DOMAIN_FULL} or {@code SURVIVAL_IMPOSSIBLE},
+     * and otherwise {@code NONE}}
+     */
+    public SurvivalRule survivalRule() {
+        return cause().rule;
+    }
+
+    /** {@return the id of a node in a full domain if the reason is {@code SURVIVAL_DOMAIN_FULL}, and otherwise 0} */
+    public int fullDomainNode() {
+        return cause().fullDomainNode;
+    }
+
+    private Cause cause() {
+        return locations instanceof Locations withCause ? withCause.cause : Cause.NONE;
     }
 
     /** {@return one line that explains the result, with the remedy for a refusal} */
     public String message() {
         return isPrioritizedShareReached()
                 ? "pinned (PRIORITIZED) data has reached its share of the PERFORMANCE tier; unpin a volume, raise PRIORITIZED_SHARE_PPM, or add PERFORMANCE disks"
-                : ResultText.of(result, reason(), 0, 0);
+                : ResultText.of(result, reason(), survivalRule().value(), Integer.toUnsignedLong(fullDomainNode()));
     }
 
     /**
@@ -104,8 +134,7 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
             final Funnel funnel = ReplyRows.funnel(items.funnel());
             final int perExtent = Math.max(1, items.segmentsPerExtent());
             final ResultCode result = items.result();
-            final Reason reason = items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason();
-            final boolean isShareReached = items.prioritizedShareReached() == BooleanType.TRUE;
+            final Cause cause = Cause.of(items);
             final List<List<Integer>> locations = new ArrayList<>();
             List<Integer> extent = new ArrayList<>();
             for (final var chunks = items.chunks(); chunks.hasNext(); ) {
@@ -115,7 +144,7 @@ public record AllocatedItem(ResultCode result, long segmentBytes, List<List<Inte
                     extent = new ArrayList<>();
                 }
             }
-            all.add(new AllocatedItem(result, segmentBytes, new Locations(locations, reason, isShareReached), funnel));
+            all.add(new AllocatedItem(result, segmentBytes, new Locations(locations, cause), funnel));
         }
         return List.copyOf(all);
     }

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 
 /**
@@ -37,7 +39,31 @@ public final class SafetyQueries {
      * @return one row for each pool and tier that has capacity or data; empty below feature level 4.
      */
     public List<SpreadRow> spread() {
-        return BlockingQueries.listing(SpreadRow::of, after -> {
+        return spread(SpreadRow::of);
+    }
+
+    /**
+     * Returns each pool's survival rule, and how many extents do not meet it.
+     *
+     * @return one row for each row of {@link #spread()}.
+     */
+    public List<SurvivalRuleRow> survivalRules() {
+        return spread(SurvivalRuleRow::of);
+    }
+
+    /**
+     * Returns the rows of {@link #spread()} and {@link #survivalRules()} from one query, so that their counts agree.
+     *
+     * @param combiner makes one result of the two rows of a pool and tier.
+     * @param <T> the type of the results.
+     * @return one result for each pool and tier.
+     */
+    public <T> List<T> spreadWithRules(final BiFunction<SpreadRow, SurvivalRuleRow, T> combiner) {
+        return spread(row -> combiner.apply(SpreadRow.of(row), SurvivalRuleRow.of(row)));
+    }
+
+    private <T> List<T> spread(final Function<SpreadReplyDecoder.RowsDecoder, T> reader) {
+        return BlockingQueries.listing(reader::apply, after -> {
             final DirectBuffer frame =
                     queries.send(queries.begin(new SpreadQueryEncoder()).after(after));
             if (isNotOffered(frame)) {

@@ -27,6 +27,13 @@ public record ExtentPolicy(
     /** The policy that prefers no node or zone and never changes an extent's tier or space class. */
     public static final ExtentPolicy NONE = new ExtentPolicy(0, 0, null, null);
 
+    /*
+     * Strict spread is kept in the two highest bits of the zone's field, which no zone id uses. A fifth component would
+     * break the record patterns of released programs.
+     */
+    private static final int ZONE_BITS = (1 << 30) - 1;
+    private static final int STRICT = 1 << 31;
+
     /**
      * Validates the kinds.
      *
@@ -88,7 +95,45 @@ public record ExtentPolicy(
      * @return the copy.
      */
     public ExtentPolicy preferZone(final int zone) {
-        return new ExtentPolicy(attachedNode, zone, performance, capacity);
+        return with(zone, hasStrictSpread());
+    }
+
+    /**
+     * Returns a copy of this policy that demands strict spread, or not. With it, the server refuses an allocation or
+     * conversion rather than put two segments into one zone, rack or brick while the pool has an unused one, even
+     * during an outage. Rebuilds and drains ignore it.
+     *
+     * <p>The constructor creates a policy without it. If you store policies, store {@link #hasStrictSpread} too.
+     *
+     * @param strict true to demand it.
+     * @return the copy.
+     */
+    public ExtentPolicy strictSpread(final boolean strict) {
+        return with(preferredZone(), strict);
+    }
+
+    /** {@return whether this policy demands {@link #strictSpread strict spread}} */
+    public boolean hasStrictSpread() {
+        return (preferredZone & ~ZONE_BITS) == STRICT;
+    }
+
+    /** {@return the id of the zone that should have the majority of the segments; 0 for none} */
+    @Override
+    public int preferredZone() {
+        return hasStrictSpread() ? preferredZone & ZONE_BITS : preferredZone;
+    }
+
+    private ExtentPolicy with(final int zone, final boolean strict) {
+        if (strict && (zone & ~ZONE_BITS) != 0) {
+            throw new IllegalArgumentException("no zone has the id " + zone + "; get one from ExtentKeeper.location");
+        }
+        return new ExtentPolicy(attachedNode, strict ? zone | STRICT : zone, performance, capacity);
+    }
+
+    @Override
+    public String toString() {
+        return "ExtentPolicy[attachedNode=" + attachedNode + ", preferredZone=" + preferredZone() + ", performance="
+                + performance + ", capacity=" + capacity + (hasStrictSpread() ? ", strictSpread]" : "]");
     }
 
     /** {@return whether this policy pins extents to the PERFORMANCE tier: its kind for that tier is PRIORITIZED} */

@@ -1,7 +1,8 @@
 package io.stowage.client.keeper;
 
 /**
- * The size of one stock of prefetched placements (chunks and space reserved for future extents).
+ * The size of one stock of prefetched placements (chunks and space reserved for future extents). Policies with
+ * strict spread have stocks of their own, so two stocks can have the same kind, node and zone.
  *
  * @param kind the kind of its extents.
  * @param attachedNode the node that should have a replica, or 0.

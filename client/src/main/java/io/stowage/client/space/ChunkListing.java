@@ -5,6 +5,7 @@ import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SurvivalRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +80,17 @@ public final class ChunkListing {
     public void subscribe(final Listener listener) {
         listeners.add(listener);
         restart();
+    }
+
+    /**
+     * Returns the survival rule ({@code SURVIVE_LOSS_OF}) of a listed chunk's pool.
+     *
+     * @param row the chunk.
+     * @return the rule; {@code NONE} if the server sends none, or one that this build does not know.
+     */
+    public static SurvivalRule survivalRule(final ChunksReplyDecoder.RowsDecoder row) {
+        final SurvivalRule rule = row.survivalRule();
+        return rule == SurvivalRule.NULL_VAL || rule == SurvivalRule.SBE_UNKNOWN ? SurvivalRule.NONE : rule;
     }
 
     /** Lists the chunks again soon, after any listing that is in progress. */

@@ -5,6 +5,7 @@ import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 
 /**
@@ -13,6 +14,7 @@ import io.stowage.codecs.Tier;
  * @param brick the id of its brick or, if it has none, the negated id of its node.
  * @param tiers the bit mask of the tiers in which it has capacity.
  * @param stopping the bit mask of the stop checks (requests to take nodes down) that include its node.
+ * @param rule the survival rule of its pool. Its value is the level of {@link FleetView} that it names.
  */
 record ChunkLocation(
         int id,
@@ -25,7 +27,8 @@ record ChunkLocation(
         int stopping,
         Health health,
         AdminState adminState,
-        Isolation isolation) {
+        Isolation isolation,
+        SurvivalRule rule) {
 
     static ChunkLocation of(final ChunksReplyDecoder.RowsDecoder row) {
         final int node = (int) row.node();
@@ -41,7 +44,8 @@ record ChunkLocation(
                 row.stopping(),
                 row.health(),
                 row.adminState(),
-                row.isolation());
+                row.isolation(),
+                ChunkListing.survivalRule(row));
     }
 
     ChunkLocation with(final ChunkStateChangedDecoder state) {
@@ -56,7 +60,8 @@ record ChunkLocation(
                 stopping,
                 state.health(),
                 state.adminState(),
-                state.isolation());
+                state.isolation(),
+                rule);
     }
 
     /**

@@ -638,13 +638,29 @@ public final class ExtentProtocol {
      *     {@link #chunkListing} has shown a server at feature level 4.
      */
     public long queryPrefetch(final int pool, final int spaceClass, final long segmentBytes, final int segments) {
+        return queryPrefetch(pool, spaceClass, segmentBytes, segments, 0);
+    }
+
+    /**
+     * Like {@link #queryPrefetch(int, int, long, int)}, but also for an erasure code. The survival rule allows fewer
+     * shards than replicas in one domain, so the server needs to know the code.
+     *
+     * @param pool the pool id, or 0 for the default pool.
+     * @param spaceClass the {@link SpaceClass} number.
+     * @param segmentBytes the nominal size of each segment.
+     * @param segments the number of segments per extent.
+     * @param dataShards the number of data shards (k); 0 for replicas.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long queryPrefetch(
+            final int pool, final int spaceClass, final long segmentBytes, final int segments, final int dataShards) {
         final FrameSink out = sink;
         if (out == null || connector.state() != ExtentState.READY) {
             return connector.codeWhileNotReady();
         }
         return spread.listing().safetyVersion() == 0
                 ? OfferCode.NOT_READY
-                : queries.prefetch(out, pool, spaceClass, segmentBytes, segments);
+                : queries.prefetch(out, pool, spaceClass, segmentBytes, segments, dataShards);
     }
 
     /**
@@ -656,10 +672,26 @@ public final class ExtentProtocol {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long checkPlacements(final PlacementKind kind, final int[] chunks) {
+        return checkPlacements(kind, 0, false, chunks);
+    }
+
+    /**
+     * Like {@link #checkPlacements(PlacementKind, int[])}, but also for an erasure code and for strict spread. A
+     * server before version 0.8 ignores both.
+     *
+     * @param kind the request parameters with which they were reserved.
+     * @param dataShards the number of data shards (k); 0 for replicas.
+     * @param strictSpread whether they were reserved with {@link ReserveRequest#strictSpread}. Release such placements
+     *     yourself when the topology changes.
+     * @param chunks the chunk ids of all placements, concatenated; at most {@link #maxCheckedSegments}.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long checkPlacements(
+            final PlacementKind kind, final int dataShards, final boolean strictSpread, final int[] chunks) {
         final FrameSink out = sink;
         return out == null || connector.state() != ExtentState.READY
                 ? connector.codeWhileNotReady()
-                : queries.checkPlacements(out, kind, chunks);
+                : queries.checkPlacements(out, kind, dataShards, strictSpread, chunks);
     }
 
     /** {@return the most chunk ids that one call of {@link #checkPlacements} can send, or 0 without a session} */

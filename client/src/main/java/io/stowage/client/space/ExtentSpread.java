@@ -37,6 +37,11 @@ final class ExtentSpread {
     /** For each level, the number of readable segments in a failure domain, indexed by the domain's first segment. */
     private final int[][] sizes = new int[LEVELS][MAX_WIDTH];
 
+    /** Scratch space: the domain of each segment at the level of the survival rule. */
+    private final int[] segmentDomains = new int[MAX_WIDTH];
+
+    private RuleDomains ruleDomains = RuleDomains.NONE;
+    private boolean meetsRule;
     private long id;
     private int count;
     private int width;
@@ -72,7 +77,7 @@ final class ExtentSpread {
         tier = ExtentIndex.tier(records, offset);
         node = needed == 1 ? ExtentIndex.node(records, offset) : 0;
         zone = ExtentIndex.zone(records, offset);
-        zoneSurplus = zone == 0 ? 0 : -Math.min(width / 2 + 1, Math.max(1, width - 1));
+        zoneSurplus = 0;
         isLocal = false;
         for (int levels = sharedLevels; levels != 0; levels &= levels - 1) {
             separate(Integer.numberOfTrailingZeros(levels), count);
@@ -88,6 +93,9 @@ final class ExtentSpread {
                 zoneSurplus += isInZone(count - 1) ? 1 : 0;
             }
         }
+        ruleDomains = view.ruleDomains(pool);
+        meetsRule = !ruleDomains.hasRule() || mostInOneDomain(records, offset) <= ruleLimit();
+        zoneSurplus -= zoneShare();
         sharedLevels = 0;
         for (int i = 1; i < count; i++) {
             for (int other = 0; other < i; other++) {
@@ -97,6 +105,40 @@ final class ExtentSpread {
         for (int levels = sharedLevels; levels != 0; levels &= levels - 1) {
             group(Integer.numberOfTrailingZeros(levels));
         }
+    }
+
+    /** Returns the most segments that the survival rule allows in one domain. */
+    private int ruleLimit() {
+        return width - needed;
+    }
+
+    /** Counts stale and unreachable segments too: the rule is about where the segments are. */
+    private int mostInOneDomain(final int[] records, final int offset) {
+        int listed = 0;
+        int most = 0;
+        for (int i = 0; i < width; i++) {
+            final int segment = ExtentIndex.segment(records, offset, i);
+            final int chunk = segment < 0 ? ~segment : segment;
+            if (view.pool(chunk) != 0) {
+                final int domain = view.domain(chunk, ruleDomains.level());
+                int inDomain = 1;
+                for (int other = 0; other < listed; other++) {
+                    inDomain += segmentDomains[other] == domain ? 1 : 0;
+                }
+                segmentDomains[listed++] = domain;
+                most = Math.max(most, inDomain);
+            }
+        }
+        return most;
+    }
+
+    /** Returns how many segments the preferred zone should hold: a majority, or one of two, if the rule allows that. */
+    private int zoneShare() {
+        if (zone == 0) {
+            return 0;
+        }
+        final int majority = Math.min(width / 2 + 1, Math.max(1, width - 1));
+        return ruleDomains.hasRule() ? Math.min(majority, ruleLimit() * ruleDomains.inZone(zone)) : majority;
     }
 
     /**
@@ -155,6 +197,16 @@ final class ExtentSpread {
 
     private boolean isInZone(final int copy) {
         return zone != 0 && view.domain(copies[copy], ZONE) == zone;
+    }
+
+    /** Returns whether no domain holds more segments than the pool's survival rule allows; true without a rule. */
+    boolean meetsRule() {
+        return meetsRule;
+    }
+
+    /** Returns the value that marks this extent's record if its move to improve spread is refused or fails. */
+    char refusalMark() {
+        return meetsRule ? view.refusalMark() : view.refusalMark(ruleDomains);
     }
 
     boolean isReadable() {
@@ -223,11 +275,45 @@ final class ExtentSpread {
      * Returns the ordinal of the chunk whose segment should move to improve the extent's spread over failure domains.
      * Returns {@link #NO_MOVE} if no move helps, or the extent is degraded, being drained or in several pools.
      *
-     * <p>A move into a preferred zone with too few segments comes first. Of the segments whose move helps, it picks the
-     * one that shares its domain with the most others, comparing from the zone down, because that helps at the most
-     * levels. A replica on the node that uses the volume is chosen last.
+     * <p>A move towards the survival rule comes first, and then one into a preferred zone with too few segments. Of the
+     * segments whose move helps, it picks the one that shares its domain with the most others, comparing from the zone
+     * down, because that helps at the most levels. A replica on the node that uses the volume is chosen last.
      */
     int bestMove() {
+        return move(0);
+    }
+
+    /**
+     * Returns the ordinal of a chunk whose segment should leave the domain that exceeds the survival rule the most, or
+     * {@link #NO_MOVE} if no open domain would then have fewer segments than that one has now.
+     */
+    private int ruleMove() {
+        if (meetsRule || !isStable()) {
+            return NO_MOVE;
+        }
+        final int level = ruleDomains.level();
+        final int start = Math.floorMod(Hashing.hash(id), count);
+        int best = start;
+        for (int i = 1; i < count; i++) {
+            final int copy = (start + i) % count;
+            final int more = size(copy, level) - size(best, level);
+            best = more > 0 || (more == 0 && goesFirst(copy, best)) ? copy : best;
+        }
+        int destinations = size(best, level) > 1 ? ruleDomains.open(tier) : 0;
+        for (int i = 0; i < count; i++) {
+            if (isFirst(i, level) && size(i, level) + 1 >= size(best, level) && openNodesInRuleDomain(i) > 0) {
+                destinations--;
+            }
+        }
+        return destinations > 0 ? copies[best] : NO_MOVE;
+    }
+
+    private int openNodesInRuleDomain(final int copy) {
+        return ruleDomains.openNodes(tier, view.domain(copies[copy], ruleDomains.level()));
+    }
+
+    /** Returns the {@link #bestMove} apart from the survival rule. */
+    private int bestSpreadMove() {
         if ((sharedLevels == 0 && zoneSurplus >= 0) || !isStable()) {
             return NO_MOVE;
         }
@@ -266,7 +352,7 @@ final class ExtentSpread {
 
     /**
      * Returns whether the extent's preferred zone has too few of its readable segments, and also has a node that
-     * accepts segments and holds none of them. The zone should hold a majority of all segments, or one of two.
+     * accepts segments and holds none of them. That node must be in a domain where the survival rule allows another.
      */
     private boolean lacksZoneShare() {
         if (zoneSurplus >= 0) {
@@ -274,7 +360,14 @@ final class ExtentSpread {
         }
         int empty = view.openNodes(pool, tier, zone);
         for (int i = 0; i < count; i++) {
-            empty -= isInZone(i) && isFirst(i, NODE) && view.openSubdomains(copies[i], tier, NODE) > 0 ? 1 : 0;
+            if (!isInZone(i)) {
+                continue;
+            }
+            if (ruleDomains.hasRule() && size(i, ruleDomains.level()) >= ruleLimit()) {
+                empty -= isFirst(i, ruleDomains.level()) ? openNodesInRuleDomain(i) : 0;
+            } else {
+                empty -= isFirst(i, NODE) && view.openSubdomains(copies[i], tier, NODE) > 0 ? 1 : 0;
+            }
         }
         return empty > 0;
     }
@@ -326,7 +419,15 @@ final class ExtentSpread {
      * @param attempt 0 for the {@link #bestMove}; 1 and above for the alternatives in turn.
      */
     int move(final int attempt) {
-        final int best = bestMove();
+        final int forRule = ruleMove();
+        if (forRule == NO_MOVE) {
+            return spreadMove(attempt);
+        }
+        return attempt == 0 ? forRule : spreadMove(attempt - 1);
+    }
+
+    private int spreadMove(final int attempt) {
+        final int best = bestSpreadMove();
         if (attempt == 0 || best == NO_MOVE) {
             return best;
         }

@@ -2,10 +2,13 @@ package io.stowage.client.space;
 
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.SurvivalRule;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.agrona.collections.Hashing;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -38,7 +41,7 @@ final class FleetView {
     private static final int STOPPING_SHIFT = 8;
 
     private final long safetyVersion;
-    private final char refusalMark;
+    private final long topologyVersion;
     private final int[] flags;
     private final int[] domains;
     private final int[] openSubdomains;
@@ -50,6 +53,9 @@ final class FleetView {
     /** By tier, then by pool and zone: the number of nodes with a chunk that accepts segments. */
     private final Long2LongCounterMap[] openNodes = {new Long2LongCounterMap(0), new Long2LongCounterMap(0)};
 
+    /** By pool, for those with a survival rule. */
+    private final Int2ObjectHashMap<RuleDomains> rules = new Int2ObjectHashMap<>();
+
     FleetView(
             final Collection<ChunkLocation> chunks,
             final ExtentIndex index,
@@ -57,7 +63,7 @@ final class FleetView {
             final long safetyVersion,
             final long topologyVersion) {
         this.safetyVersion = safetyVersion;
-        refusalMark = (char) (1 + topologyVersion % Character.MAX_VALUE);
+        this.topologyVersion = topologyVersion;
         chunks.forEach(chunk -> index.ordinal(chunk.id()));
         flags = new int[index.ordinals()];
         domains = new int[flags.length * STRIDE];
@@ -79,6 +85,12 @@ final class FleetView {
         for (int tier = 0; tier < TIERS; tier++) {
             countOpenSubdomains(chunks, index, tier);
         }
+        // The pages of a listing can differ in a pool's rule. It has then changed, and another listing follows.
+        chunks.stream()
+                .filter(chunk -> chunk.rule() != SurvivalRule.NONE)
+                .collect(Collectors.groupingBy(ChunkLocation::pool))
+                .forEach((pool, members) ->
+                        rules.put((int) pool, RuleDomains.of(members.getFirst().rule(), members)));
     }
 
     private void countOpenSubdomains(final Collection<ChunkLocation> chunks, final ExtentIndex index, final int tier) {
@@ -116,7 +128,23 @@ final class FleetView {
      * failed. It is derived from the topology version, so earlier marks stop matching when the topology changes.
      */
     char refusalMark() {
-        return refusalMark;
+        return markOf(topologyVersion);
+    }
+
+    /**
+     * Returns the {@link #refusalMark()} for an extent that does not meet its pool's survival rule. It also changes
+     * when a domain opens, so that such extents go first again as soon as a domain returns.
+     */
+    char refusalMark(final RuleDomains domains) {
+        return markOf(topologyVersion + Integer.toUnsignedLong(domains.openHash()));
+    }
+
+    private static char markOf(final long state) {
+        return (char) (1 + state % Character.MAX_VALUE);
+    }
+
+    RuleDomains ruleDomains(final int pool) {
+        return rules.isEmpty() ? RuleDomains.NONE : rules.getOrDefault(pool, RuleDomains.NONE);
     }
 
     /** Returns the bit mask of the stop checks (requests to take nodes down) that include at least one chunk. */

@@ -2,7 +2,6 @@ package io.stowage.client.space;
 
 import io.stowage.codecs.Reason;
 import java.util.ArrayDeque;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the queue.
  *
  * <p>An extent whose move fails, or is refused for all its segments, is marked and retried after a delay, so that it
- * blocks neither other extents nor balancing.
+ * blocks neither other extents nor balancing. Extents that do not meet the survival rule are spread before the others.
  */
 final class GoalPicker {
     /** The maximum number of moves that wait in the queue. */
@@ -273,14 +272,19 @@ final class GoalPicker {
         final int[] records = index.records(bucket);
         final int end = counts.backlog(goal).hasExtents(bucket, isRetrying) ? ExtentIndex.end(records) : 0;
         for (int offset = ExtentIndex.FIRST; offset < end; offset = ExtentIndex.next(records, offset)) {
+            final ExtentSpread extent = counts.evaluate(records, offset);
             if ((isRetrying || !counts.isRefused(goal, records, offset))
-                    && !isSuspended(poolTierKey(counts.evaluate(records, offset)))
+                    && mayMoveNow(counts, extent)
                     && counts.wantsMove(goal, records, offset)) {
                 candidates.addLong(ExtentIndex.id(records, offset));
             }
             work += SpreadCensus.cost(records, offset);
         }
         return work;
+    }
+
+    private boolean mayMoveNow(final SpreadCensus counts, final ExtentSpread extent) {
+        return !isSuspended(poolTierKey(extent)) && !(goal == Goal.SPREAD && counts.yieldsToRule());
     }
 
     private void pick(final SpreadCensus counts, final long id, final int attempt) {
@@ -292,7 +296,7 @@ final class GoalPicker {
         final ExtentSpread extent = counts.evaluate(records, offset);
         final long poolTierKey = poolTierKey(extent);
         final int tier = extent.tier();
-        if (!counts.wantsMove(goal, records, offset) || isSuspended(poolTierKey)) {
+        if (!counts.wantsMove(goal, records, offset) || !mayMoveNow(counts, extent)) {
             return;
         }
         final int source = goal == Goal.SPREAD
@@ -318,10 +322,13 @@ final class GoalPicker {
 
     private void markRefused(final long extent) {
         refusals++;
-        if (goal == Goal.SPREAD) {
-            index.mark(extent, Objects.requireNonNull(census).view().refusalMark());
-        } else {
+        final int offset = index.find(extent);
+        final SpreadCensus counts = monitor.census();
+        if (goal == Goal.LOCALITY) {
             index.markLocalityRefused(extent);
+        } else if (offset != 0 && counts != null) {
+            final int[] records = index.records(ExtentIndex.bucketOf(extent));
+            index.mark(extent, counts.evaluate(records, offset).refusalMark());
         }
     }
 }

@@ -3,6 +3,7 @@ package io.stowage.client.space;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.LeaseOwnerQueryEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
@@ -64,12 +65,18 @@ final class Queries {
     }
 
     long prefetch(
-            final FrameSink out, final int pool, final int spaceClass, final long segmentBytes, final int segments) {
+            final FrameSink out,
+            final int pool,
+            final int spaceClass,
+            final long segmentBytes,
+            final int segments,
+            final int dataShards) {
         final long correlationId = identity.nextCorrelationId();
         Blank.message(prefetchQuery, buffer, messageHeader)
                 .segmentBytes(segmentBytes)
                 .pool(pool)
                 .segments((short) segments)
+                .ecData((short) dataShards)
                 .tier(SpaceClass.tier(spaceClass))
                 .provision(SpaceClass.provision(spaceClass))
                 .priority(SpaceClass.priority(spaceClass));
@@ -87,7 +94,12 @@ final class Queries {
                 Protocol.MAX_CHECKED_SEGMENTS);
     }
 
-    long checkPlacements(final FrameSink out, final PlacementKind kind, final int[] chunks) {
+    long checkPlacements(
+            final FrameSink out,
+            final PlacementKind kind,
+            final int dataShards,
+            final boolean strictSpread,
+            final int[] chunks) {
         final long correlationId = identity.nextCorrelationId();
         Blank.message(checkQuery, buffer, messageHeader)
                 .segmentBytes(kind.segmentBytes())
@@ -95,6 +107,8 @@ final class Queries {
                 .preferZone(kind.preferredZone())
                 .localNode(kind.localNode())
                 .segments((short) kind.segments())
+                .ecData((short) dataShards)
+                .strictSpread(strictSpread ? BooleanType.TRUE : BooleanType.FALSE)
                 .tier(SpaceClass.tier(kind.spaceClass()))
                 .provision(SpaceClass.provision(kind.spaceClass()))
                 .priority(SpaceClass.priority(kind.spaceClass()));

@@ -161,6 +161,18 @@ public final class ReserveRequest extends ItemizedRequest {
     }
 
     /**
+     * Sets whether the current item moves an extent to the other tier because a missing segment has no destination in
+     * its own. The survival rule then refuses nothing, as for any rebuild. Only for {@code SINK} and {@code ELEVATE}.
+     *
+     * @param rebuilds true if the item serves as a rebuild; false by default.
+     * @return this request.
+     */
+    public ReserveRequest forRebuild(final boolean rebuilds) {
+        item.forRebuild(rebuilds ? BooleanType.TRUE : BooleanType.FALSE);
+        return this;
+    }
+
+    /**
      * Adds a chunk that the current item must not use.
      *
      * @param chunk the chunk id.

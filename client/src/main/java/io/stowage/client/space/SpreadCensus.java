@@ -34,6 +34,12 @@ final class SpreadCensus {
         int local;
         int remote;
 
+        /** The number of extents that do not meet the pool's survival rule. */
+        int ruleUnmet;
+
+        /** The number of those that are waiting for a move to improve their spread. */
+        int ruleWaiting;
+
         /** The number of extents that are waiting for a move, by {@link Goal}. */
         final int[] waiting = new int[Goal.values().length];
 
@@ -117,6 +123,7 @@ final class SpreadCensus {
         }
         row.unreadable += extent.isReadable() ? 0 : sign;
         row.degraded += extent.isDegraded() ? sign : 0;
+        row.ruleUnmet += extent.meetsRule() ? 0 : sign;
         row.local += extent.isLocal() ? sign : 0;
         row.remote += extent.isAttached() && !extent.isLocal() ? sign : 0;
         count(Goal.SPREAD, row, bucket, offset, sign);
@@ -131,6 +138,7 @@ final class SpreadCensus {
         if (wantsMove(goal, records, offset)) {
             final boolean isRefused = isRefused(goal, records, offset);
             (isRefused ? row.refused : row.waiting)[goal.ordinal()] += sign;
+            row.ruleWaiting += goal == Goal.SPREAD && !isRefused && !extent.meetsRule() ? sign : 0;
             backlog(goal).count(bucket, isRefused, sign);
         }
     }
@@ -211,9 +219,18 @@ final class SpreadCensus {
         return backlogs[goal.ordinal()];
     }
 
+    /**
+     * Returns whether the extent {@link #evaluate evaluated} last must leave spread repair to others in its pool and
+     * tier, because it meets the survival rule and they do not.
+     */
+    boolean yieldsToRule() {
+        return extent.meetsRule() && row(extent.pool(), extent.tier()).ruleWaiting > 0;
+    }
+
+    /** Returns whether a move was refused for the extent record at {@code offset}, which must be the one evaluated last. */
     boolean isRefused(final Goal goal, final int[] records, final int offset) {
         return goal == Goal.SPREAD
-                ? ExtentIndex.markOf(records, offset) == view.refusalMark()
+                ? ExtentIndex.markOf(records, offset) == extent.refusalMark()
                 : ExtentIndex.isLocalityRefused(records, offset);
     }
 

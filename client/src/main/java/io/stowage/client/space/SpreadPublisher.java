@@ -121,14 +121,14 @@ final class SpreadPublisher {
                 report.rowsCount(census.rows().size() + backlogs.all().size());
         for (final SpreadCensus.Row row : census.rows()) {
             if (row.extents > 0) {
-                encode(rows.next(), row);
+                encode(rows.next(), row, census.view());
             }
         }
         for (final TieringBacklogs.Backlog backlog : backlogs.all()) {
             // Extents that could not be pinned to the PERFORMANCE tier must be reported even if no extent is in that
             // tier yet.
             if (!census.hasExtents(backlog.pool(), Tier.PERFORMANCE.value())) {
-                encode(rows.next(), new SpreadCensus.Row(backlog.pool(), Tier.PERFORMANCE.value()));
+                encode(rows.next(), new SpreadCensus.Row(backlog.pool(), Tier.PERFORMANCE.value()), census.view());
             }
         }
         rows.resetCountToIndex();
@@ -146,7 +146,8 @@ final class SpreadPublisher {
         }
     }
 
-    private void encode(final ReportSpreadEncoder.RowsEncoder target, final SpreadCensus.Row row) {
+    private void encode(
+            final ReportSpreadEncoder.RowsEncoder target, final SpreadCensus.Row row, final FleetView view) {
         encode(target.chunks(), row.survival[FleetView.CHUNK]);
         encode(target.nodes(), row.survival[FleetView.NODE]);
         encode(target.bricks(), row.survival[FleetView.BRICK]);
@@ -160,6 +161,8 @@ final class SpreadPublisher {
                 .movesRefused(count(row.refused[Goal.SPREAD.ordinal()]))
                 .movesDone(count(moves.movedForSpread(row.pool, row.tier)))
                 .rebuilds(count(rebuilds(row)))
+                .survivalRule(view.ruleDomains(row.pool).rule())
+                .ruleUnmet(count(row.ruleUnmet))
                 .local(count(row.local))
                 .remote(count(row.remote))
                 .localityWaiting(count(row.waiting[Goal.LOCALITY.ordinal()]))

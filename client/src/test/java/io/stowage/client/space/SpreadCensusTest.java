@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +34,10 @@ class SpreadCensusTest {
     private final ExtentIndex index = new ExtentIndex();
 
     private static List<ChunkLocation> fleet(final Random random) {
+        return fleet(random, SurvivalRule.NONE);
+    }
+
+    private static List<ChunkLocation> fleet(final Random random, final SurvivalRule rule) {
         final List<ChunkLocation> chunks = new ArrayList<>();
         int node = 0;
         int brick = 0;
@@ -60,7 +65,8 @@ class SpreadCensusTest {
                     0,
                     random.nextInt(20) == 0 ? Health.DISCONNECTED : Health.HEALTHY,
                     AdminState.IN_USE,
-                    random.nextInt(8) == 0 ? Isolation.SUBHEALTH : Isolation.NONE));
+                    random.nextInt(8) == 0 ? Isolation.SUBHEALTH : Isolation.NONE,
+                    rule));
         }
         return chunks;
     }
@@ -154,6 +160,45 @@ class SpreadCensusTest {
             poor += gaining.isEmpty() ? 0 : 1;
         }
         assertThat(poor).isBetween(400, 1_600);
+    }
+
+    @Test
+    void shouldCountAndRepairWhatDoesNotMeetTheSurvivalRule() {
+        int repairable = 0;
+        for (long seed = 1; seed <= 4_000; seed++) {
+            final Random random = new Random(seed);
+            final int level = FleetView.NODE + random.nextInt(4);
+            final List<ChunkLocation> chunks = fleet(random, SurvivalRule.get((short) level));
+            final ModelExtent naive = put(1, chunks, random);
+
+            final ExtentSpread extent = census(chunks).evaluate(index.records(ExtentIndex.bucketOf(1)), index.find(1));
+
+            // Stale and unreachable segments count.
+            final boolean meets = survives(naive.segments, naive.needed, level, 1) == 1;
+            assertThat(extent.meetsRule()).as("seed %d", seed).isEqualTo(meets);
+            final long most = naive.segments.stream()
+                    .mapToLong(each -> inDomain(naive, each, level))
+                    .max()
+                    .orElseThrow();
+            final boolean hasDestination =
+                    chunks.stream().anyMatch(to -> to.takesSegments(0) && inDomain(naive, to, level) + 1 < most);
+            if (!meets && hasDestination && naive.copies().size() == naive.segments.size()) {
+                repairable++;
+                assertThat(extent.bestMove()).as("seed %d", seed).isNotEqualTo(ExtentSpread.NO_MOVE);
+                assertThat(inDomain(naive, chunks.get(index.chunkId(extent.bestMove()) - 1), level))
+                        .as("seed %d", seed)
+                        .isEqualTo(most);
+            } else if (naive.segments.stream().noneMatch(from -> canImproveSpread(naive, from, chunks))) {
+                assertThat(extent.bestMove()).as("seed %d", seed).isEqualTo(ExtentSpread.NO_MOVE);
+            }
+        }
+        assertThat(repairable).isGreaterThan(200);
+    }
+
+    private static long inDomain(final ModelExtent extent, final ChunkLocation at, final int level) {
+        return extent.segments.stream()
+                .filter(each -> each.domain(level) == at.domain(level))
+                .count();
     }
 
     @Test

@@ -75,7 +75,7 @@ public final class DomainLimit {
         isPacked = false;
         if (isMove()) {
             limit = Math.max(tolerance, inSourceDomain());
-        } else if (request.protects()) {
+        } else if (request.restoresRedundancy()) {
             limit = smallestLimit(Math.max(1, tolerance), NO_LIMIT);
         } else if (places.suffice(tolerance, Counted.NOW)) {
             limit = tolerance;

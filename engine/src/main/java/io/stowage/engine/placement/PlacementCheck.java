@@ -255,6 +255,7 @@ public final class PlacementCheck {
         final int position = order.position(chunk);
         final boolean isInGroup = !belowHighWater || !isAboveHighWater(chunk);
         whole.open(CandidateView.view(request.spaceClass(), false, belowHighWater));
+        final int lowestLevel = lowestLevel(chunk);
         spread.first(whole);
         do {
             final boolean isOwnStep = isInGroup && region.contains(position);
@@ -265,8 +266,17 @@ public final class PlacementCheck {
             if (isOwnStep) {
                 return Found.ITSELF;
             }
-        } while (spread.next(whole, TopologyOrder.NODE));
+        } while (spread.next(whole, lowestLevel));
         return Found.NOTHING;
+    }
+
+    /** With strict spread, no chunk is better if the segment would share a domain of a level at which it is alone now. */
+    private int lowestLevel(final int chunk) {
+        int level = request.strictSpread() ? TopologyOrder.ZONE : TopologyOrder.NODE;
+        while (level > TopologyOrder.NODE && !spread.isAlone(chunk, level)) {
+            level--;
+        }
+        return level;
     }
 
     /**

@@ -24,6 +24,7 @@ public final class PlacementRequest {
     private int dataSegments = 1;
     private long segmentBytes;
     private boolean protects;
+    private boolean servesAsRebuild;
     private boolean strictSpread;
     private boolean takesSlot;
     private int urgency;
@@ -52,6 +53,7 @@ public final class PlacementRequest {
         segments = count;
         segmentBytes = bytes;
         protects = protecting;
+        servesAsRebuild = false;
         strictSpread = strict;
         takesSlot = false;
         renews = false;
@@ -116,6 +118,16 @@ public final class PlacementRequest {
     /** {@return the number of segments that the extent needs to stay readable} */
     public int dataSegments() {
         return dataSegments;
+    }
+
+    /** Marks a change of tier as the only way to rebuild an extent. It still may not use the rebuild headroom. */
+    public void serveAsRebuild() {
+        servesAsRebuild = true;
+    }
+
+    /** Returns whether the segments restore an extent's redundancy, so that the survival rule must not refuse them. */
+    boolean restoresRedundancy() {
+        return protects || servesAsRebuild;
     }
 
     /** Marks the request as the move of a segment off a chunk. */

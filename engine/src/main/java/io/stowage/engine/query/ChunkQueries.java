@@ -12,6 +12,7 @@ import io.stowage.codecs.SelectedSpaceQueryDecoder;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.codecs.SpaceQueryDecoder;
 import io.stowage.codecs.SpaceReplyEncoder;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.chunk.ChunkStates;
 import io.stowage.engine.chunk.LossDelay;
@@ -20,11 +21,13 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SafetyVersion;
+import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
@@ -46,6 +49,7 @@ final class ChunkQueries {
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
     private final ClusterTable cluster;
+    private final ConfigTable config;
     private final LossDelay lossDelay;
     private final IntPredicate isUsed;
     private final IntPredicate hasTier;
@@ -71,6 +75,7 @@ final class ChunkQueries {
         chunks = tables.chunks;
         space = tables.chunkSpace;
         cluster = tables.cluster;
+        config = tables.config;
         this.replies = replies;
         lossDelay = new LossDelay(tables);
         isUsed = chunks::isUsed;
@@ -128,6 +133,7 @@ final class ChunkQueries {
                 .brick(nodes.brick(node) == RowTable.NONE ? 0 : domains.id(nodes.brick(node)))
                 .stopping((short) stopNodes.checks(node))
                 .pool(pools.id(chunks.pool(chunk)))
+                .survivalRule(SurvivalRule.get((short) config.value(Setting.SURVIVE_LOSS_OF, chunks.pool(chunk))))
                 .port(chunks.port(chunk))
                 .adminState(AdminState.get((short) chunks.adminState(chunk)))
                 .health(Health.get((short) chunks.health(chunk)))

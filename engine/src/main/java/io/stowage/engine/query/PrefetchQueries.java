@@ -1,5 +1,6 @@
 package io.stowage.engine.query;
 
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.PlacementCheckQueryDecoder;
 import io.stowage.codecs.PlacementCheckReplyEncoder;
 import io.stowage.codecs.PrefetchQueryDecoder;
@@ -60,6 +61,7 @@ final class PrefetchQueries {
                 query.segments(),
                 query.ecData(),
                 query.segmentBytes(),
+                false,
                 command.timestampMs())) {
             extents = allowance.extents(
                     request.pool(),
@@ -114,8 +116,14 @@ final class PrefetchQueries {
 
     private int findRejected(final PlacementCheckQueryDecoder.ChunksDecoder chunks, final int width, final long nowMs) {
         final int spaceClass = spaceClass(checkQuery.tierRaw(), checkQuery.provisionRaw(), checkQuery.priorityRaw());
-        final boolean isGrantable =
-                describe(checkQuery.pool(), spaceClass, width, checkQuery.ecData(), checkQuery.segmentBytes(), nowMs);
+        final boolean isGrantable = describe(
+                checkQuery.pool(),
+                spaceClass,
+                width,
+                checkQuery.ecData(),
+                checkQuery.segmentBytes(),
+                checkQuery.strictSpread() == BooleanType.TRUE,
+                nowMs);
         if (isGrantable) {
             final int zone = (int) checkQuery.preferZone();
             request.preferZone(zone == 0 ? RowTable.NONE : tables.domains.findById(DomainTable.ZONE, zone));
@@ -147,9 +155,10 @@ final class PrefetchQueries {
             final int width,
             final int dataShards,
             final long bytes,
+            final boolean isStrict,
             final long nowMs) {
         final int pool = poolId == 0 ? DEFAULT_POOL_ROW : tables.pools.findById((int) poolId);
-        request.reset(pool, spaceClass, width, bytes, false, false);
+        request.reset(pool, spaceClass, width, bytes, false, isStrict);
         // Older clients do not send k. Replicas are the layout that the survival rule restricts least.
         request.dataShards(dataShards == PrefetchQueryDecoder.ecDataNullValue() ? 0 : dataShards);
         return pool != RowTable.NONE

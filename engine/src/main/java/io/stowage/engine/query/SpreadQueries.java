@@ -169,6 +169,9 @@ final class SpreadQueries {
                 .sinksRefused(sums.get(Count.SINKS_REFUSED))
                 .pinsRefused(sums.get(Count.PINS_REFUSED))
                 .sinkBytes(sums.sinkBytes())
+                .survivalRule(sums.rule())
+                .ruleUnmet(sums.ruleUnmet())
+                .ruleUnknown(sums.ruleUnknown())
                 .locality(stateOf(Count.LOCALITY_WAITING, Count.LOCALITY_REFUSED, rules.locality(pool, tier, nowMs)));
     }
 

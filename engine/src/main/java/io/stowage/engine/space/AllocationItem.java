@@ -149,6 +149,10 @@ public final class AllocationItem extends ReservationItem {
         request.reset(Math.max(0, pool), spaceClass, segmentsPerExtent, segmentBytes, protects, strict);
         request.preferZone(zone);
         request.dataShards(data);
+        if (item.forRebuild() == BooleanType.TRUE
+                && (item.purpose() == Purpose.SINK || item.purpose() == Purpose.ELEVATE)) {
+            request.serveAsRebuild();
+        }
         hasSurvivalRule = SurvivableSpace.level(config, request.pool()) != SurvivableSpace.NO_RULE;
         grant.begin(request.pool(), spaceClass, segmentBytes);
         if (!enumsFit) {

@@ -9,13 +9,16 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SafetyChangedEncoder;
 import io.stowage.codecs.SurvivalDecoder;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.ExtentManagers;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Answer;
 import io.stowage.engine.state.ExtentManagerTable.Missing;
 import io.stowage.engine.state.ExtentManagerTable.Safety;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.SpaceClass;
@@ -33,6 +36,7 @@ import io.stowage.engine.table.RowTable;
 public final class SpreadCommands {
     private static final int DEFAULT_POOL_ROW = 0;
 
+    private final ClusterTable cluster;
     private final ExtentManagerTable ems;
     private final PoolTable pools;
     private final SpreadTable spread;
@@ -43,6 +47,7 @@ public final class SpreadCommands {
     private final SafetyChangedEncoder changed = new SafetyChangedEncoder();
 
     public SpreadCommands(final Tables tables, final ExtentManagers senders, final Replies replies) {
+        cluster = tables.cluster;
         ems = tables.ems;
         pools = tables.pools;
         spread = tables.spread;
@@ -138,7 +143,15 @@ public final class SpreadCommands {
             spread.set(row, Count.SINKS_REFUSED, rows.sinksRefused());
             spread.set(row, Count.PINS_REFUSED, rows.pinsRefused());
             spread.sinkBytes(row, rows.sinkBytes());
+            if (cluster.level() >= FeatureLevel.V0_8 && countsRule(rows)) {
+                spread.ruleUnmet(row, rows.survivalRuleRaw(), rows.ruleUnmet());
+            }
         }
+    }
+
+    private static boolean countsRule(final ReportSpreadDecoder.RowsDecoder row) {
+        return row.survivalRule() != SurvivalRule.NULL_VAL
+                && row.ruleUnmet() != ReportSpreadDecoder.RowsDecoder.ruleUnmetNullValue();
     }
 
     private void store(final int row, final Level level, final SurvivalDecoder extents) {

@@ -1,5 +1,8 @@
 package io.stowage.engine.spread;
 
+import io.stowage.codecs.SurvivalRule;
+import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpreadTable;
 import io.stowage.engine.state.SpreadTable.Count;
 import io.stowage.engine.state.SpreadTable.Level;
@@ -23,14 +26,19 @@ public final class SpreadSums {
     private static final Level[] LEVELS = Level.values();
     private static final Count[] COUNTS = Count.values();
 
+    private final ConfigTable config;
     private final SpreadTable spread;
     private final SpreadReports reports;
     private final long[] survival = new long[LEVELS.length * SpreadTable.LOSSES];
     private final long[] counts = new long[COUNTS.length];
     private long oldestAgeMs;
     private long sinkBytes;
+    private int rule;
+    private long ruleUnmet;
+    private long ruleUnknown;
 
     public SpreadSums(final Tables tables) {
+        config = tables.config;
         spread = tables.spread;
         reports = new SpreadReports(tables);
     }
@@ -40,6 +48,9 @@ public final class SpreadSums {
         Arrays.fill(counts, 0);
         oldestAgeMs = 0;
         sinkBytes = 0;
+        rule = (int) config.value(Setting.SURVIVE_LOSS_OF, pool);
+        ruleUnmet = 0;
+        ruleUnknown = 0;
         for (int row = 0; row < spread.highWater(); row++) {
             if (reports.isCurrentRow(row, pool, tier, nowMs)) {
                 oldestAgeMs = Math.max(oldestAgeMs, reports.ageMs(spread.em(row), nowMs));
@@ -50,8 +61,42 @@ public final class SpreadSums {
                 for (final Count count : COUNTS) {
                     counts[count.ordinal()] += spread.get(row, count);
                 }
+                if (rule != SurvivalRule.NONE.value()) {
+                    addRuleCounts(row);
+                }
             }
         }
+    }
+
+    /**
+     * Without a count for the present rule, the survival counts give bounds. An extent that does not meet the rule
+     * survives no loss of such a domain. An extent that meets it can be in that count only if it is degraded.
+     */
+    private void addRuleCounts(final int row) {
+        if (spread.rule(row) == rule) {
+            ruleUnmet += spread.ruleUnmet(row);
+            return;
+        }
+        // The rules have the numbers of their levels.
+        final long atMost = spread.survival(row, LEVELS[rule], 0);
+        final long unknown = Math.min(atMost, spread.get(row, Count.DEGRADED));
+        ruleUnmet += atMost - unknown;
+        ruleUnknown += unknown;
+    }
+
+    /** {@return the pool's survival rule} */
+    public SurvivalRule rule() {
+        return SurvivalRule.get((short) rule);
+    }
+
+    /** {@return the number of extents that are known not to meet the pool's survival rule} */
+    public long ruleUnmet() {
+        return Math.min(MAX_COUNT, ruleUnmet);
+    }
+
+    /** {@return the number of further extents that may not meet it} */
+    public long ruleUnknown() {
+        return Math.min(MAX_COUNT, ruleUnknown);
     }
 
     /**

@@ -13,6 +13,7 @@ import org.agrona.BitUtil;
  *   12 for each {@link Level}, the extents that survive 0, 1, 2, and 3 or more losses; 4 bytes each
  *   92 4 bytes for each {@link Count}
  *  144 bytes to be moved down to the CAPACITY tier
+ *  152 the survival rule that the extent manager knew      156 the extents that do not meet it (both from level 8)
  * </pre>
  */
 public final class SpreadTable extends RowTable {
@@ -25,10 +26,12 @@ public final class SpreadTable extends RowTable {
     private static final int SURVIVAL = TIER + Integer.BYTES;
     private static final int COUNTS = SURVIVAL + Level.values().length * LOSSES * Integer.BYTES;
     private static final int SINK_BYTES = BitUtil.align(COUNTS + Count.values().length * Integer.BYTES, Long.BYTES);
-    private static final int STRIDE = SINK_BYTES + Long.BYTES;
+    private static final int RULE = SINK_BYTES + Long.BYTES;
+    private static final int RULE_UNMET = RULE + Integer.BYTES;
+    private static final int STRIDE = RULE_UNMET + Integer.BYTES;
 
     /** Row length by feature level. The table was added at level 4. */
-    private static final int[] ROW_LENGTHS = {0, 0, 0, STRIDE};
+    private static final int[] ROW_LENGTHS = {0, 0, 0, RULE, RULE, RULE, RULE, STRIDE};
 
     /** Levels of failure domains. */
     public enum Level {
@@ -111,6 +114,20 @@ public final class SpreadTable extends RowTable {
 
     public void sinkBytes(final int row, final long bytes) {
         buffer.putLong(offset(row) + SINK_BYTES, bytes);
+    }
+
+    /** {@return the value of the survival rule for which {@link #ruleUnmet} was counted; 0 if it was not counted} */
+    public int rule(final int row) {
+        return buffer.getInt(offset(row) + RULE);
+    }
+
+    public long ruleUnmet(final int row) {
+        return Integer.toUnsignedLong(buffer.getInt(offset(row) + RULE_UNMET));
+    }
+
+    public void ruleUnmet(final int row, final int rule, final long extents) {
+        buffer.putInt(offset(row) + RULE, rule);
+        buffer.putInt(offset(row) + RULE_UNMET, (int) extents);
     }
 
     private int survivalOffset(final int row, final Level level, final int losses) {

@@ -257,7 +257,8 @@ final class PolicyCluster implements AutoCloseable {
                     after.kind().tier() != Tier.CAPACITY
                             || !policyOf(after.id()).isPinned(),
                     () -> "a pinned extent sinks: " + change);
-        } else if (change.isConversion()) {
+        } else if (change.isConversion()
+                && after.segments().size() == change.before().segments().size()) {
             Require.that(
                     after.segments().equals(change.before().segments()),
                     () -> "a conversion within a tier moves segments: " + change);

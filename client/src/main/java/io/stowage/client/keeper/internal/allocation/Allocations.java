@@ -475,6 +475,7 @@ public final class Allocations {
             final ReserveRequest request, final ExtentKind kind, final ExtentPolicy policy, final int extents) {
         return describe(request, kind, Purpose.NEW, extents)
                 .preferZone(policy.preferredZone())
+                .strictSpread(policy.hasStrictSpread())
                 .localNode(kind.dataShards() == 0 ? policy.attachedNode() : 0);
     }
 

@@ -338,8 +338,7 @@ public final class Prefetcher {
         for (Stock stock;
                 refills.size() < MAX_REFILLS_IN_FLIGHT && (stock = emptiest(extentsLeft, bytesLeft)) != null; ) {
             final int extents = refillSize(stock, extentsLeft, bytesLeft);
-            final ExtentPolicy locality =
-                    chunks.withKnownLocations(new ExtentPolicy(stock.key.node(), stock.key.zone(), null, null));
+            final ExtentPolicy locality = chunks.withKnownLocations(stock.key.policy());
             final long correlationId = protocol.reserve(
                     Allocations.describeNew(request, stock.key.kind(), locality, extents)
                             .partial(true),
@@ -486,8 +485,17 @@ public final class Prefetcher {
     public void onTopology(final long version) {
         if (version != topologyVersion && !serverChecksPlacements) {
             dropAll();
+        } else if (version != topologyVersion) {
+            dropStrict();
         }
         topologyVersion = version;
+    }
+
+    /** What strict spread demands depends on the topology, and the server does not check it again. */
+    private void dropStrict() {
+        stocks.values().stream()
+                .filter(stock -> stock.key.isStrict())
+                .forEach(stock -> release(stock, stock.placements.size()));
     }
 
     public void dropAll() {
@@ -506,6 +514,7 @@ public final class Prefetcher {
         if (reason != Reason.CHUNKS_FULL
                 && reason != Reason.OVERSUBSCRIBED
                 && reason != Reason.REBUILD_HEADROOM
+                && reason != Reason.SURVIVAL_DOMAIN_FULL
                 && reason != Reason.SPACE_UNSETTLED) {
             return false;
         }

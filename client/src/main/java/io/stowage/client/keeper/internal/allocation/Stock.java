@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The prefetched placements (chunks and space reserved for future extents) for one extent kind, node and zone, and the
- * demand for them.
+ * The prefetched placements (chunks and space reserved for future extents) for one extent kind, node, zone and
+ * strictness of spread, and the demand for them.
  */
 @SuppressWarnings("doclint:missing")
 public final class Stock {
@@ -25,13 +25,22 @@ public final class Stock {
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long IDLE_NS = TimeUnit.HOURS.toNanos(1);
 
-    record Key(ExtentKind kind, int node, int zone) {
+    record Key(ExtentKind kind, int node, int zone, boolean isStrict) {
         /**
          * Returns the key of the stock of prefetched placements for a kind and policy. The attached node is ignored for
          * an erasure code, which has no local replica.
          */
         static Key of(final ExtentKind kind, final ExtentPolicy policy) {
-            return new Key(kind, kind.dataShards() == 0 ? policy.attachedNode() : 0, policy.preferredZone());
+            return new Key(
+                    kind,
+                    kind.dataShards() == 0 ? policy.attachedNode() : 0,
+                    policy.preferredZone(),
+                    policy.hasStrictSpread());
+        }
+
+        /** Returns the part of a policy that decides where the placements are. */
+        ExtentPolicy policy() {
+            return ExtentPolicy.NONE.attachedTo(node).preferZone(zone).strictSpread(isStrict);
         }
     }
 

@@ -15,6 +15,7 @@ final class StockCheck {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long NONE = 0;
 
+    private final Stock.Key key;
     private final Placements placements;
     private final PlacementKind kind;
 
@@ -29,6 +30,7 @@ final class StockCheck {
     private long sentAtNs;
 
     StockCheck(final Stock.Key key, final Placements placements) {
+        this.key = key;
         this.placements = placements;
         kind = new PlacementKind(
                 key.kind().pool(),
@@ -83,7 +85,9 @@ final class StockCheck {
         }
         next = Math.max(next, placements.head());
         awaitedCount = (int) Math.min(remaining(), Math.max(1, protocol.maxCheckedSegments() / kind.segments()));
-        awaitedCorrelationId = Math.max(NONE, protocol.checkPlacements(kind, placements.copy(next, awaitedCount)));
+        final int[] chunks = placements.copy(next, awaitedCount);
+        awaitedCorrelationId =
+                Math.max(NONE, protocol.checkPlacements(kind, key.kind().dataShards(), key.isStrict(), chunks));
         sentAtNs = nowNs;
         return awaitedCorrelationId != NONE;
     }

@@ -118,8 +118,8 @@ final class StockTargets {
     private static void query(
             final ExtentProtocol protocol, final ExtentKind kind, final Allowance allowance, final long nowNs) {
         if (nowNs - allowance.nextQueryNs >= 0) {
-            final long correlationId =
-                    protocol.queryPrefetch(kind.pool(), kind.spaceClass(), kind.segmentBytes(), kind.segments());
+            final long correlationId = protocol.queryPrefetch(
+                    kind.pool(), kind.spaceClass(), kind.segmentBytes(), kind.segments(), kind.dataShards());
             if (correlationId > 0) {
                 allowance.awaitedCorrelationId = correlationId;
                 allowance.nextQueryNs = nowNs + QUERY_TIMEOUT_NS;

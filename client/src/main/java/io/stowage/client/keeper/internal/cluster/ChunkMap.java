@@ -13,6 +13,7 @@ import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.Collection;
@@ -37,6 +38,7 @@ public final class ChunkMap implements ChunkListing.Listener {
     private final Int2ObjectHashMap<Location> locations = new Int2ObjectHashMap<>();
     private final Int2IntCounterMap chunksByNode = new Int2IntCounterMap(0);
     private final Int2IntCounterMap chunksByZone = new Int2IntCounterMap(0);
+    private final Int2ObjectHashMap<SurvivalRule> rulesByPool = new Int2ObjectHashMap<>();
     private final Set<Integer> changed = new LinkedHashSet<>();
 
     /**
@@ -118,6 +120,11 @@ public final class ChunkMap implements ChunkListing.Listener {
             }
         }
         return 0;
+    }
+
+    /** Returns a pool's survival rule, as of the latest listing. */
+    public SurvivalRule survivalRule(final int pool) {
+        return rulesByPool.getOrDefault(pool, SurvivalRule.NONE);
     }
 
     /**
@@ -230,6 +237,7 @@ public final class ChunkMap implements ChunkListing.Listener {
         final String ip = IpAddresses.format(row.ip().high(), row.ip().low());
         count(locations.put(id, new Location((int) row.node(), zone(row), (int) row.pool())), -1);
         count(locations.get(id), 1);
+        rulesByPool.put((int) row.pool(), ChunkListing.survivalRule(row));
         final int withCapacity = (row.capacityBytes() > 0 ? 1 << Tier.CAPACITY.value() : 0)
                 | (row.performanceBytes() > 0 ? 1 << Tier.PERFORMANCE.value() : 0);
         tiers.put(id, row.stopping() == 0 ? withCapacity : 0);

@@ -23,8 +23,17 @@ import org.jspecify.annotations.Nullable;
  * @param from the extent's present kind.
  * @param segments its present segments.
  * @param pool the pool of their chunks, in which the extent stays.
+ * @param isStrict whether new segments need strict spread. A rebuild or drain never does: it would wait for the very
+ *     domain that has failed or is being removed.
  */
-record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> segments, ExtentKind target, int pool) {
+record ConversionPlan(
+        Cause cause,
+        Step step,
+        ExtentKind from,
+        List<Segment> segments,
+        ExtentKind target,
+        int pool,
+        boolean isStrict) {
     /** The reason for changing an extent's tier or space class, most urgent first. */
     enum Cause {
         /** A missing segment has no destination in the extent's tier. */
@@ -101,7 +110,14 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
                     ? (blocked.isMove() ? Cause.DRAIN : Cause.REBUILD)
                     : (sameTierKind == null ? Cause.POLICY : Cause.USAGE);
             final Step step = isFast ? Step.SINK : policy.isPinned() ? Step.PIN : Step.ELEVATE;
-            return new ConversionPlan(cause, step, kind, extent.segments(), otherTierKind, pool);
+            return new ConversionPlan(
+                    cause,
+                    step,
+                    kind,
+                    extent.segments(),
+                    otherTierKind,
+                    pool,
+                    blocked == null && policy.hasStrictSpread());
         }
         if (sameTierKind == null) {
             return null;
@@ -125,7 +141,8 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
                         kind.dataShards(),
                         kind.pool(),
                         sameTierKind.priority()),
-                pool);
+                pool,
+                false);
     }
 
     /**
@@ -151,7 +168,8 @@ record ConversionPlan(Cause cause, Step step, ExtentKind from, List<Segment> seg
                 kind,
                 extent.segments(),
                 Extents.withSegments(kind, kind.segments() + change),
-                pool);
+                pool,
+                change > 0 && policy.hasStrictSpread());
     }
 
     boolean isResize() {

@@ -13,6 +13,7 @@ import io.stowage.client.keeper.internal.tiering.ConversionPlan.Step;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,18 @@ public final class ConversionPlanner {
         final ConversionPlan plan = ConversionPlan.of(extent, policy, pool, isDue, repairs.blockedPlan(extent));
         final ConversionPlan resize =
                 settings.appliesReplicaCounts ? ConversionPlan.resize(extent, policy, pool) : null;
-        return resize == null || (plan != null && isPossible(plan)) ? plan : resize;
+        return resize == null || breaksSurvivalRule(resize) || (plan != null && isPossible(plan)) ? plan : resize;
+    }
+
+    /** Returns whether the policy asks to drop one of the extent's last two replicas, which the survival rule needs. */
+    boolean isHeldBySurvivalRule(final Extent extent, final ExtentPolicy policy, final int pool) {
+        final ConversionPlan resize =
+                settings.appliesReplicaCounts ? ConversionPlan.resize(extent, policy, pool) : null;
+        return resize != null && breaksSurvivalRule(resize);
+    }
+
+    private boolean breaksSurvivalRule(final ConversionPlan resize) {
+        return resize.target().segments() == 1 && chunks.survivalRule(resize.pool()) != SurvivalRule.NONE;
     }
 
     boolean isPossible(final ConversionPlan plan) {

@@ -85,7 +85,9 @@ public final class ConversionReservations {
         final ExtentPolicy policy = policies.policy(extent);
         Allocations.describe(request, plan.isResize() ? Extents.withSegments(plan.target(), 1) : plan.target(), purpose)
                 .pool(plan.pool())
-                .preferZone(policy.preferredZone());
+                .preferZone(policy.preferredZone())
+                .strictSpread(plan.isStrict())
+                .forRebuild(plan.cause() == ConversionPlan.Cause.REBUILD);
         if (plan.isInPlace()) {
             plan.chunks().forEach(request::existing);
         } else if (retries.avoided(job.extent()) != 0) {
@@ -117,7 +119,7 @@ public final class ConversionReservations {
         final ConversionJob job = take(correlationId);
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
-            refuse(job, item.result(), item.reason(), item.waitingHelps());
+            refuse(job, item.result(), item.reason(), item.message(), item.waitingHelps());
             return ReserveAction.ABANDON;
         }
         final List<Integer> destinations = item.locations().getFirst();
@@ -145,7 +147,12 @@ public final class ConversionReservations {
     }
 
     public void onRefused(final long correlationId, final ResultCode result, final Reason reason) {
-        refuse(take(correlationId), result, reason, Allocations.isTransient(result));
+        refuse(
+                take(correlationId),
+                result,
+                reason,
+                ResultText.of(result, reason, 0, 0),
+                Allocations.isTransient(result));
     }
 
     /** Gives up an attempt whose reply was lost. A space report releases whatever was reserved. */
@@ -160,20 +167,26 @@ public final class ConversionReservations {
     }
 
     private void refuse(
-            final ConversionJob job, final ResultCode result, final Reason reason, final boolean isTransient) {
-        final String answer = JobLifecycle.describeRefusal(result, reason);
+            final ConversionJob job,
+            final ResultCode result,
+            final Reason reason,
+            final String message,
+            final boolean isTransient) {
+        final boolean isByRule = reason == Reason.SURVIVAL_DOMAIN_FULL || reason == Reason.SURVIVAL_IMPOSSIBLE;
+        final String answer = JobLifecycle.describeRefusal(result, reason) + (isByRule ? ": " + message : "");
         job.onRefused(answer);
         if (isTransient) {
             reports.request();
         }
-        final boolean isFirst = backOff(job, PolicyObstacle.REFUSED, isTransient, answer);
+        final boolean isFirst =
+                backOff(job, isByRule ? PolicyObstacle.SURVIVAL_RULE : PolicyObstacle.REFUSED, isTransient, answer);
         if (isFirst
                 && !isTransient
                 && result != ResultCode.NO_SPACE
                 && !job.plan().isResize()) {
             calls.reportError(new StowageException(
                     "cannot convert extent " + job.extent() + " to "
-                            + job.plan().target() + ": " + ResultText.of(result, reason, 0, 0),
+                            + job.plan().target() + ": " + message,
                     result,
                     reason));
         }

@@ -49,7 +49,7 @@ public final class ConversionRetries {
      */
     private record Backoff(int tries, long untilNs, PolicyObstacle obstacle, int avoided, String reason) {}
 
-    private record Demand(ConversionPlan.Lane lane, ExtentKind target, int pool) {}
+    private record Demand(ConversionPlan.Lane lane, ExtentKind target, int pool, boolean isStrict) {}
 
     /** The backoff key for a refused change of space class within a tier. Such a refusal delays only this extent. */
     private record InPlace(long extent) {}
@@ -220,7 +220,9 @@ public final class ConversionRetries {
     }
 
     private static Object demand(final long extent, final ConversionPlan plan) {
-        return plan.isInPlace() ? new InPlace(extent) : new Demand(plan.lane(), plan.target(), plan.pool());
+        return plan.isInPlace()
+                ? new InPlace(extent)
+                : new Demand(plan.lane(), plan.target(), plan.pool(), plan.isStrict());
     }
 
     private static boolean isActive(final Backoff backoff, final long nowNs) {
@@ -259,7 +261,7 @@ public final class ConversionRetries {
      */
     private @Nullable Refused classify(final ConversionPlan plan, final PolicyObstacle obstacle) {
         final boolean isSink = plan.step() == ConversionPlan.Step.SINK;
-        if (plan.pins() || (isSink && obstacle == PolicyObstacle.REFUSED)) {
+        if (plan.pins() || (isSink && obstacle != PolicyObstacle.SPREAD)) {
             return new Refused(isSink ? sinksByPool : pinsByPool, plan.pool());
         }
         return isSink || plan.cause() == ConversionPlan.Cause.POLICY

@@ -10,6 +10,7 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Isolation;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import java.util.Collections;
 import java.util.Comparator;
@@ -70,19 +71,45 @@ public final class ConversionSpread implements ChunkListing.Listener {
     public void onStateChanged(final ChunkStateChangedDecoder event) {}
 
     boolean isLowered(final ConversionPlan plan, final List<Integer> destinations, final int preferredZone) {
+        final int share = zoneShare(plan, preferredZone);
         final List<Position> before = lookUp(plan.chunks());
         final List<Position> after = lookUp(destinations);
         return IntStream.rangeClosed(0, ZONE)
                 .filter(level -> isWorse(plan, segmentsPerDomain(before, level), segmentsPerDomain(after, level)))
                 .anyMatch(level -> positions.values().stream()
                         .anyMatch(other ->
-                                isWorthWaitingFor(other, plan) && improves(other, after, level, preferredZone)));
+                                isWorthWaitingFor(other, plan) && improves(other, after, level, preferredZone, share)));
     }
 
-    /** Returns the chunk whose replica an extent can best spare: a failing one, else the one that adds least to its spread and locality. */
+    /** Returns how many segments the preferred zone should hold: a majority, or one of two, if the survival rule allows that. */
+    private int zoneShare(final ConversionPlan plan, final int zone) {
+        final ExtentKind kind = plan.target();
+        final int majority = Math.min(kind.segments() / 2 + 1, Math.max(1, kind.segments() - 1));
+        final SurvivalRule rule = chunks.survivalRule(plan.pool());
+        if (zone == 0 || rule == SurvivalRule.NONE) {
+            return majority;
+        }
+        final long domains = positions.values().stream()
+                .filter(each -> each.pool == plan.pool() && each.domain(ZONE) == zone)
+                .map(each -> each.domain(levelOf(rule)))
+                .distinct()
+                .count();
+        return (int) Math.min(majority, domains * (kind.segments() - kind.needed()));
+    }
+
+    private static int levelOf(final SurvivalRule rule) {
+        return rule.value() - SurvivalRule.NODE.value();
+    }
+
+    /**
+     * Returns the chunk whose replica an extent can best spare. That is not one that the survival rule needs. Of the
+     * others it is a failing one, or else the one that adds least to the spread and locality.
+     */
     int surplus(final Extent extent, final ExtentPolicy policy) {
         final List<Position> layout = lookUp(extent.currentChunks());
-        Comparator<Position> order = Comparator.comparing(each -> !chunks.mayOwnLeases(each.chunk));
+        final SurvivalRule rule = chunks.survivalRule(chunks.poolOf(extent));
+        Comparator<Position> order = Comparator.<Position, Boolean>comparing(each -> meetsWithout(rule, layout, each))
+                .thenComparing(each -> !chunks.mayOwnLeases(each.chunk));
         for (final int level : IntStream.rangeClosed(0, ZONE).toArray()) {
             order = order.thenComparingInt(each -> count(layout, level, each.domain(level)));
         }
@@ -92,6 +119,18 @@ public final class ConversionSpread implements ChunkListing.Listener {
                                 .thenComparing(each -> each.domain(ZONE) != policy.preferredZone())
                                 .thenComparingInt(each -> Hashing.hash(31 * extent.id() + each.chunk)))
                 .chunk;
+    }
+
+    /** Returns whether the other replicas meet the rule, which they do unless they are all in one domain. */
+    private static boolean meetsWithout(
+            final SurvivalRule rule, final List<Position> replicas, final Position dropped) {
+        return rule == SurvivalRule.NONE
+                || replicas.stream()
+                                .filter(each -> !each.equals(dropped))
+                                .map(each -> each.domain(levelOf(rule)))
+                                .distinct()
+                                .count()
+                        > 1;
     }
 
     private List<Position> lookUp(final List<Integer> ids) {
@@ -149,11 +188,10 @@ public final class ConversionSpread implements ChunkListing.Listener {
     /**
      * Returns whether some segment of {@code layout} could move to the unused chunk {@code other} so that it shares its
      * failure domain with fewer segments at {@code level}, and with more at no level. A segment may leave the preferred
-     * zone, {@code zone}, only if that keeps its required share, normally a majority.
+     * zone, {@code zone}, only if that keeps {@code share} segments there.
      */
     private static boolean improves(
-            final Position other, final List<Position> layout, final int level, final int zone) {
-        final int share = Math.min(layout.size() / 2 + 1, Math.max(1, layout.size() - 1));
+            final Position other, final List<Position> layout, final int level, final int zone, final int share) {
         for (final Position moved : layout) {
             if (siblingDelta(layout, moved, other, level) < 0
                     && !layout.contains(other)

@@ -30,6 +30,7 @@ public final class PolicyObstacles {
     private final LongHashSet needConversions = new LongHashSet();
     private final LongHashSet needLocation = new LongHashSet();
     private final LongHashSet needRedundancy = new LongHashSet();
+    private final LongHashSet needLowerRule = new LongHashSet();
     private final Set<PolicyObstacle> warned = EnumSet.noneOf(PolicyObstacle.class);
     private @Nullable ExtentProtocol session;
 
@@ -112,6 +113,16 @@ public final class PolicyObstacles {
         }
     }
 
+    /** Updates whether an extent keeps a second replica against its policy, because its pool has a survival rule. */
+    void reviewSurvivalRule(final long id, final boolean isHeld) {
+        if (update(needLowerRule, id, isHeld)) {
+            warn(
+                    PolicyObstacle.SURVIVAL_RULE,
+                    id,
+                    "asks for a single replica, which SURVIVE_LOSS_OF forbids in its pool; the extent keeps two");
+        }
+    }
+
     /**
      * Adds {@code id} to the set if {@code isMember}, and otherwise removes it. Returns true only if it was newly
      * added.
@@ -144,6 +155,7 @@ public final class PolicyObstacles {
                 case NO_CONVERSIONS -> needConversions.size();
                 case UNKNOWN_LOCATION -> needLocation.size();
                 case REDUNDANCY -> needRedundancy.size();
+                case SURVIVAL_RULE -> needLowerRule.size() + retries.blockedBy(obstacle);
                 default -> retries.blockedBy(obstacle);
             };
             if (extents > 0) {

@@ -22,7 +22,8 @@ class ConversionRetriesTest {
                 fast(Priority.NORMAL),
                 List.of(),
                 fast(Priority.PRIORITIZED),
-                1);
+                1,
+                false);
         for (int i = 0; i < 4; i++) {
             retries.onRefused(1, pin, PolicyObstacle.REFUSED, false, "refused", TimeUnit.SECONDS.toNanos(5L * i));
         }
