@@ -10,6 +10,7 @@
 #include <stowage_codecs/Priority.h>
 #include <stowage_codecs/Provision.h>
 #include <stowage_codecs/Purpose.h>
+#include <stowage_codecs/SurvivalRule.h>
 #include <stowage_codecs/Tier.h>
 
 namespace stowage {
@@ -21,6 +22,7 @@ using codecs::MoveGoal;
 using codecs::Priority;
 using codecs::Provision;
 using codecs::Purpose;
+using codecs::SurvivalRule;
 using codecs::Tier;
 
 struct SpaceClass {
@@ -75,6 +77,9 @@ struct Allocation {
     std::vector<std::uint32_t> exclude;
     std::vector<std::uint32_t> existing;  ///< Chunks that hold segments of the extent already.
     std::uint32_t localNode = 0;          ///< Where the volume is attached: one replica goes there if it can.
+
+    /// With SINK or ELEVATE: a missing segment has no destination in the extent's own tier. The survival rule then refuses nothing.
+    bool forRebuild = false;
 };
 
 /// What came of an Allocation.
@@ -82,6 +87,9 @@ struct Grant {
     ResultCode::Value result;                   ///< OK, PARTIAL, or why there is nothing.
     Reason::Value reason;                       ///< Why not all was granted.
     std::vector<std::vector<Segment>> extents;  ///< The segments of each.
+
+    SurvivalRule::Value survivalRule = SurvivalRule::NONE;  ///< The pool's rule, with SURVIVAL_DOMAIN_FULL or SURVIVAL_IMPOSSIBLE.
+    std::uint32_t fullDomainNode = 0;                       ///< A node in a domain that is full, with SURVIVAL_DOMAIN_FULL.
 
     /// Whether what is missing will come by itself: report, and ask again in a moment.
     [[nodiscard]] bool waitingHelps() const {
@@ -177,6 +185,8 @@ struct ChunkInfo {
     std::int64_t capacityAllocated = 0;
     std::int64_t performanceBytes = 0;
     std::int64_t performanceAllocated = 0;
+
+    SurvivalRule::Value survivalRule = SurvivalRule::NONE;  ///< SURVIVE_LOSS_OF in its pool.
 };
 
 /// How urgent it is to migrate, to sink and to elevate.

@@ -102,6 +102,7 @@ void put(codecs::ReportSpread::Rows &entry, const SpreadReport::Row &row) {
     entry.rebuilds(field(row.rebuilds)).local(field(row.local)).remote(field(row.remote));
     entry.localityWaiting(field(row.locality.waiting)).localityRefused(field(row.locality.refused));
     entry.sinkBytes(row.tiering.sinkBytes).sinksRefused(row.tiering.sinksRefused).pinsRefused(row.tiering.pinsRefused);
+    entry.survivalRule(row.rule).ruleUnmet(field(row.ruleUnmet));
 }
 
 std::vector<Row> rowsOf(const std::vector<Delta> &deltas) {
@@ -232,6 +233,7 @@ Offer Outbox::reserve(std::int64_t version, const std::vector<Allocation> &items
             put(put(entry.next(), item.spaceClass), item.resiliency).extents(item.extents).purpose(item.purpose);
             entry.segmentBytes(field(item.segmentBytes)).pool(item.pool).prefer(item.prefer).preferZone(item.preferZone);
             entry.partial(flag(item.partial)).strictSpread(flag(item.strictSpread)).localNode(item.localNode);
+            entry.forRebuild(flag(item.forRebuild));
             put(entry.excludeCount(field(item.exclude.size())), item.exclude);
             put(entry.existingCount(field(item.existing.size())), item.existing);
         }

@@ -36,6 +36,9 @@ std::int64_t bytesOf(std::uint64_t field) { return static_cast<std::int64_t>(fie
 std::int64_t versionOf(std::int64_t field) { return std::max<std::int64_t>(0, field); }
 Reason::Value reasonOf(Reason::Value field) { return field == Reason::NULL_VALUE ? Reason::NONE : field; }
 
+/// A rule that is absent or unknown counts as none.
+SurvivalRule::Value ruleOf(SurvivalRule::Value field) { return field <= SurvivalRule::ZONE ? field : SurvivalRule::NONE; }
+
 template <typename Number>
 std::optional<Number> unlessNull(Number value, Number null) {
     return value == null ? std::nullopt : std::optional(value);
@@ -108,6 +111,7 @@ ChunkInfo infoOf(codecs::ChunksReply::Rows &row) {
     info.capacityAllocated = bytesOf(row.capacityAllocated());
     info.performanceBytes = bytesOf(row.performanceBytes());
     info.performanceAllocated = bytesOf(row.performanceAllocated());
+    info.survivalRule = ruleOf(row.survivalRule());
     return info;
 }
 
@@ -153,7 +157,9 @@ Any read(codecs::EmHeartbeatReply &message) {
 Any read(codecs::ReserveForAllocationReply &message) {
     Allocated all{verdictOf(message), message.header().position(), {}};
     message.items().forEach([&](auto &item) {
-        auto &extents = all.grants.emplace_back(Grant{item.result(), reasonOf(item.reason()), {}}).extents;
+        Grant &grant = all.grants.emplace_back(Grant{item.result(), reasonOf(item.reason()), {}, ruleOf(item.survivalRule())});
+        grant.fullDomainNode = item.fullDomainNode() == item.fullDomainNodeNullValue() ? 0 : item.fullDomainNode();
+        auto &extents = grant.extents;
         item.chunks().forEach([&](auto &entry) {
             if (extents.empty() || extents.back().size() >= item.segmentsPerExtent()) {
                 extents.emplace_back().reserve(item.segmentsPerExtent());

@@ -11,8 +11,7 @@ ExtentSpread::ExtentSpread(const FleetView &view, ExtentRecord record)
       needed_(record.needed()),
       tier_(record.tier()),
       node_(needed_ == 1 ? record.node() : 0),
-      zone_(record.zone()),
-      zoneSurplus_(zone_ == 0 ? 0 : -std::min(width_ / 2 + 1, std::max(1, width_ - 1))) {
+      zone_(record.zone()) {
     for (int i = 0; i < width_; i++) {
         const FleetView::Chunk &chunk = view.chunk(record.ordinal(i));
         pool_ = pool_ != 0 ? pool_ : chunk.domains[level::kPool];
@@ -26,6 +25,34 @@ ExtentSpread::ExtentSpread(const FleetView &view, ExtentRecord record)
     for (int at = level::kChunk; at < level::kCount; at++) {
         group(at);
     }
+    rule_ = &view.ruleDomains(pool_);
+    meetsRule_ = !rule_->hasRule() || mostInOneDomain(record) <= ruleLimit();
+    zoneSurplus_ -= zoneShare();
+}
+
+int ExtentSpread::mostInOneDomain(ExtentRecord record) const {
+    int most = 0;
+    for (int i = 0; i < width_; i++) {
+        const FleetView::Chunk &chunk = view_.chunk(record.ordinal(i));
+        if (chunk.domains[level::kPool] == 0) {
+            continue;
+        }
+        int inDomain = 1;
+        for (int other = 0; other < i; other++) {
+            inDomain += view_.chunk(record.ordinal(other)).domains[rule_->level()] == chunk.domains[rule_->level()] ? 1 : 0;
+        }
+        most = std::max(most, inDomain);
+    }
+    return most;
+}
+
+/// A majority, or one of two, if the survival rule allows that.
+int ExtentSpread::zoneShare() const {
+    if (zone_ == 0) {
+        return 0;
+    }
+    const int majority = std::min(width_ / 2 + 1, std::max(1, width_ - 1));
+    return rule_->hasRule() ? std::min(majority, ruleLimit() * rule_->inZone(zone_)) : majority;
 }
 
 void ExtentSpread::group(int at) {
@@ -80,6 +107,36 @@ int ExtentSpread::spareAfterStop(int check, bool onlyVerified) const {
 }
 
 std::uint32_t ExtentSpread::spreadMove(int attempt) const {
+    const int forRule = copyForRule();
+    if (forRule == kNone) {
+        return moveApartFromRule(attempt);
+    }
+    return attempt == 0 ? domain(forRule, level::kChunk) : moveApartFromRule(attempt - 1);
+}
+
+/// A copy in the domain that exceeds the survival rule the most, if an open domain would then have fewer than that one has now.
+int ExtentSpread::copyForRule() const {
+    if (meetsRule_ || !isAtRest()) {
+        return kNone;
+    }
+    const int at = rule_->level();
+    const int start = static_cast<int>(indexByHash(id_, count_));
+    int best = start;
+    for (int i = 1; i < count_; i++) {
+        const int copy = (start + i) % count_;
+        const int more = size(copy, at) - size(best, at);
+        best = more > 0 || (more == 0 && goesFirst(copy, best)) ? copy : best;
+    }
+    int destinations = size(best, at) > 1 ? static_cast<int>(rule_->openNodes[tier_].size()) : 0;
+    for (int copy = 0; copy < count_; copy++) {
+        if (isFirst(copy, at) && size(copy, at) + 1 >= size(best, at) && openNodesInRuleDomain(copy) > 0) {
+            destinations--;
+        }
+    }
+    return destinations > 0 ? best : kNone;
+}
+
+std::uint32_t ExtentSpread::moveApartFromRule(int attempt) const {
     const int best = bestCopy();
     if (best == kNone) {
         return 0;
@@ -161,14 +218,21 @@ int ExtentSpread::firstAlike(int copy) const {
     return firsts_[level::kNode][copy];
 }
 
-/// Whether the preferred zone lacks a copy, and has a node that could take one.
+/// Whether the preferred zone lacks a copy, and has a node that could take one under the survival rule.
 bool ExtentSpread::lacksZoneShare() const {
     if (zoneSurplus_ >= 0) {
         return false;
     }
     int empty = view_.openNodes(pool_, tier_, zone_);
     for (int copy = 0; copy < count_; copy++) {
-        empty -= isInZone(copy) && isFirst(copy, level::kNode) && openParts(copy, level::kNode) > 0 ? 1 : 0;
+        if (!isInZone(copy)) {
+            continue;
+        }
+        if (rule_->hasRule() && size(copy, rule_->level()) >= ruleLimit()) {
+            empty -= isFirst(copy, rule_->level()) ? openNodesInRuleDomain(copy) : 0;
+        } else {
+            empty -= isFirst(copy, level::kNode) && openParts(copy, level::kNode) > 0 ? 1 : 0;
+        }
     }
     return empty > 0;
 }

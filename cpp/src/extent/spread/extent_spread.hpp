@@ -24,6 +24,12 @@ public:
     [[nodiscard]] bool isReadable() const { return count_ >= needed_; }
     [[nodiscard]] bool isDegraded() const { return count_ < width_; }
 
+    /// Whether no domain holds more segments than the pool's survival rule allows. Stale and unreachable ones count too.
+    [[nodiscard]] bool meetsRule() const { return meetsRule_; }
+
+    /// What marks its record if a move to improve its spread is refused or fails.
+    [[nodiscard]] std::uint16_t refusalMark() const { return meetsRule_ ? view_.refusalMark() : rule_->refusalMark; }
+
     /// Whether it is whole, and no rebuild or drain will change it. Other moves wait for that.
     [[nodiscard]] bool isAtRest() const;
 
@@ -37,7 +43,7 @@ public:
     [[nodiscard]] int spareAfterStop(int check, bool onlyVerified) const;
 
     /// A move that improves the spread. Attempt 0 is the best one. Segments differ in their destinations, so a later attempt may
-    /// find free space where an earlier one did not.
+    /// find free space where an earlier one did not. A move towards the survival rule comes first.
     [[nodiscard]] std::uint32_t spreadMove(int attempt = 0) const;
 
     /// The fullest chunk whose replica could move to the attached node, and keep the spread and the zone's share.
@@ -47,6 +53,10 @@ private:
     static constexpr int kNone = -1;
 
     void group(int at);
+    [[nodiscard]] int mostInOneDomain(ExtentRecord record) const;
+    [[nodiscard]] int zoneShare() const;
+    [[nodiscard]] int copyForRule() const;
+    [[nodiscard]] std::uint32_t moveApartFromRule(int attempt) const;
     [[nodiscard]] int bestCopy() const;
     [[nodiscard]] int mostCrowdedThatGains(int anchor, int at, int start, int known) const;
     [[nodiscard]] int firstAlike(int copy) const;
@@ -58,6 +68,8 @@ private:
     [[nodiscard]] bool goesFirst(int copy, int other) const;
 
     [[nodiscard]] std::uint32_t domain(int copy, int at) const { return copies_[copy]->domains[at]; }
+    [[nodiscard]] int ruleLimit() const { return width_ - needed_; }
+    [[nodiscard]] int openNodesInRuleDomain(int copy) const { return rule_->openNodesIn(tier_, domain(copy, rule_->level())); }
     [[nodiscard]] int openParts(int copy, int at) const { return copies_[copy]->openParts[tier_][at]; }
     [[nodiscard]] int size(int copy, int at) const { return sizes_[at][firsts_[at][copy]]; }
     [[nodiscard]] bool isFirst(int copy, int at) const { return copy == (at == level::kPool ? 0 : firsts_[at][copy]); }
@@ -72,11 +84,13 @@ private:
     Tier::Value tier_;
     std::uint32_t node_;
     std::uint32_t zone_;
-    int zoneSurplus_;  ///< Copies in the preferred zone beyond its share; negative if it lacks some.
+    int zoneSurplus_ = 0;  ///< Copies in the preferred zone beyond its share; negative if it lacks some.
     int count_ = 0;
     std::uint32_t pool_ = 0;
     bool isLocal_ = false;
     bool isShared_ = false;
+    bool meetsRule_ = true;
+    const RuleDomains *rule_ = nullptr;
     const FleetView::Chunk *copies_[ExtentRecord::kMaxWidth] = {};
 
     /// By level and copy: the first copy in the same domain, which represents that domain.

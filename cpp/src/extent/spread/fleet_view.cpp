@@ -1,12 +1,15 @@
 #include "fleet_view.hpp"
 
+#include "../common.hpp"
+
 namespace stowage {
 
 ChunkLocation::ChunkLocation(const ChunkInfo &row)
     : domains{row.status.chunk, row.node, row.brick == 0 ? -row.node : row.brick, row.rack, row.zone, row.pool},
       hasTier{row.capacityBytes > 0, row.performanceBytes > 0},
       stopping(row.stopping),
-      status(row.status) {}
+      status(row.status),
+      rule(row.survivalRule) {}
 
 bool ChunkLocation::isReachable() const {
     return (status.health == Health::HEALTHY || status.health == Health::WARNING) && status.adminState != AdminState::REMOVED;
@@ -20,7 +23,17 @@ bool ChunkLocation::takesSegments(Tier::Value tier) const {
 bool ChunkLocation::operator==(const ChunkLocation &other) const {
     return domains == other.domains && hasTier == other.hasTier && stopping == other.stopping &&
            status.health == other.status.health && status.adminState == other.status.adminState &&
-           status.isolation == other.status.isolation;
+           status.isolation == other.status.isolation && rule == other.rule;
+}
+
+int RuleDomains::inZone(std::uint32_t zone) const {
+    const auto found = byZone.find(zone);
+    return found == byZone.end() ? 0 : static_cast<int>(found->second.size());
+}
+
+int RuleDomains::openNodesIn(Tier::Value tier, std::uint32_t domain) const {
+    const auto found = openNodes[tier].find(domain);
+    return found == openNodes[tier].end() ? 0 : static_cast<int>(found->second.size());
 }
 
 FleetView::FleetView(const std::map<std::uint32_t, ChunkLocation> &chunks, ExtentRecords &index,
@@ -35,6 +48,39 @@ FleetView::FleetView(const std::map<std::uint32_t, ChunkLocation> &chunks, Exten
     }
     countOpenParts(Tier::CAPACITY);
     countOpenParts(Tier::PERFORMANCE);
+    findRuleDomains(topologyVersion);
+}
+
+void FleetView::findRuleDomains(std::int64_t topologyVersion) {
+    for (const Chunk &chunk : chunks_) {
+        if (chunk.rule == SurvivalRule::NONE) {
+            continue;
+        }
+        // The pages of a listing can differ in a pool's rule. It has then changed, and another listing follows.
+        RuleDomains &domains = rules_[chunk.domains[level::kPool]];
+        domains.rule = domains.hasRule() ? domains.rule : chunk.rule;
+        const std::uint32_t domain = chunk.domains[domains.level()];
+        domains.byZone[chunk.domains[level::kZone]].insert(domain);
+        for (const Tier::Value tier : {Tier::CAPACITY, Tier::PERFORMANCE}) {
+            if (chunk.takesSegments(tier)) {
+                domains.openNodes[tier][domain].insert(chunk.domains[level::kNode]);
+            }
+        }
+    }
+    for (auto &[pool, domains] : rules_) {
+        auto state = static_cast<std::uint64_t>(topologyVersion);
+        for (const Tier::Value tier : {Tier::CAPACITY, Tier::PERFORMANCE}) {
+            for (const auto &open : domains.openNodes[tier]) {
+                state += indexByHash(static_cast<std::uint64_t>(2 * domains.level() + tier) << 32 | open.first, 0xFFFF);
+            }
+        }
+        domains.refusalMark = static_cast<std::uint16_t>(1 + state % 0xFFFF);
+    }
+}
+
+const RuleDomains &FleetView::ruleDomains(std::uint32_t pool) const {
+    const auto found = rules_.find(pool);
+    return found == rules_.end() ? noRule_ : found->second;
 }
 
 void FleetView::countOpenParts(Tier::Value tier) {

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 #include <tuple>
 
 namespace stowage {
@@ -29,6 +30,26 @@ struct ChunkLocation {
     std::array<bool, 2> hasTier{};
     std::uint8_t stopping = 0;
     ChunkStatus status{0, Health::LOST, AdminState::REMOVED, Isolation::NONE};
+    SurvivalRule::Value rule = SurvivalRule::NONE;  ///< Of its pool.
+};
+
+/// The failure domains that the survival rule of one pool names. A domain or node is open if it takes segments.
+struct RuleDomains {
+    [[nodiscard]] bool hasRule() const { return rule != SurvivalRule::NONE; }
+
+    /// The rules have the numbers of their levels.
+    [[nodiscard]] int level() const { return rule; }
+
+    [[nodiscard]] int inZone(std::uint32_t zone) const;
+    [[nodiscard]] int openNodesIn(Tier::Value tier, std::uint32_t domain) const;
+
+    SurvivalRule::Value rule = SurvivalRule::NONE;
+    std::map<std::uint32_t, std::set<std::uint32_t>> byZone;                    ///< Open or not.
+    std::array<std::map<std::uint32_t, std::set<std::uint32_t>>, 2> openNodes;  ///< By tier and open domain.
+
+    /// Marks an extent that does not meet the rule, and whose move was refused; never 0. It changes with the topology, and also
+    /// when a domain opens, so that such extents go first again as soon as a domain returns.
+    std::uint16_t refusalMark = 1;
 };
 
 /// All chunks at one moment, by the ordinals of an index: the basis of one count of the extents. Immutable.
@@ -54,6 +75,8 @@ public:
     /// How many nodes of a zone take segments.
     [[nodiscard]] int openNodes(std::uint32_t pool, Tier::Value tier, std::uint32_t zone) const;
 
+    [[nodiscard]] const RuleDomains &ruleDomains(std::uint32_t pool) const;
+
     [[nodiscard]] std::int64_t safetyVersion() const { return safetyVersion_; }
 
     /// Marks an extent whose move was refused in this topology; never 0.
@@ -66,6 +89,7 @@ private:
     using Key = std::tuple<std::uint32_t, Tier::Value, std::uint32_t>;  ///< Pool, tier, domain.
 
     void countOpenParts(Tier::Value tier);
+    void findRuleDomains(std::int64_t topologyVersion);
 
     std::int64_t safetyVersion_;
     std::uint16_t refusalMark_;
@@ -74,6 +98,8 @@ private:
     Chunk unlisted_;
     std::map<Key, std::size_t> openChunks_;
     std::map<Key, int> openNodes_;
+    std::map<std::uint32_t, RuleDomains> rules_;  ///< By pool, for those with a rule.
+    RuleDomains noRule_;
 };
 
 }  // namespace stowage

@@ -42,7 +42,6 @@ int GoalPicker::poll(Time now, std::int64_t extentBytes) {
     }
     if (std::exchange(scan_, monitor_.scans()) != monitor_.scans()) {
         // The chunks have changed, so a refusal may not hold any more.
-        refusalMark_ = census->view().refusalMark();
         retryPause_ = kFirstRetry;
         retryAt_ = now;
     }
@@ -99,11 +98,10 @@ int GoalPicker::collect(const SpreadCensus &census) {
     int work = 0;
     monitor_.index().forEach(bucket_, [&](ExtentRecord record) {
         work += SpreadCensus::cost(record);
-        if (isRetrying_ || !census.isRefused(goal_, record)) {
-            const ExtentSpread extent(census.view(), record);
-            if (!isSuspended({extent.pool(), extent.tier()}) && census.wantsMove(goal_, record, extent)) {
-                candidates_.push_back(record.id());
-            }
+        const ExtentSpread extent(census.view(), record);
+        if ((isRetrying_ || !SpreadCensus::isRefused(goal_, record, extent)) && mayMoveNow(census, extent) &&
+            census.wantsMove(goal_, record, extent)) {
+            candidates_.push_back(record.id());
         }
     });
     return work;
@@ -116,7 +114,7 @@ void GoalPicker::pick(const SpreadCensus &census, Attempt attempt, std::int64_t 
     }
     const ExtentSpread extent(census.view(), record);
     const Place place{extent.pool(), extent.tier()};
-    if (!census.wantsMove(goal_, record, extent) || isSuspended(place)) {
+    if (!census.wantsMove(goal_, record, extent) || !mayMoveNow(census, extent)) {
         return;
     }
     const std::uint32_t source = goal_ == MoveGoal::SPREAD
@@ -189,11 +187,18 @@ void GoalPicker::onDropped(const Reposition &reposition, const Move &move) {
 
 void GoalPicker::refuse(std::uint64_t extent) {
     refusals_++;
-    if (goal_ == MoveGoal::SPREAD) {
-        monitor_.index().changeShape(extent, ExtentRecord::kMarkMask, std::uint32_t{refusalMark_} << ExtentRecord::kMarkShift);
-    } else {
+    const ExtentRecord record = monitor_.index().find(extent);
+    const SpreadCensus *const census = monitor_.census();
+    if (goal_ != MoveGoal::SPREAD) {
         monitor_.index().changeShape(extent, ExtentRecord::kLocalityRefused, ExtentRecord::kLocalityRefused);
+    } else if (record && census != nullptr) {
+        const std::uint32_t mark = ExtentSpread(census->view(), record).refusalMark();
+        monitor_.index().changeShape(extent, ExtentRecord::kMarkMask, mark << ExtentRecord::kMarkShift);
     }
+}
+
+bool GoalPicker::mayMoveNow(const SpreadCensus &census, const ExtentSpread &extent) const {
+    return !isSuspended({extent.pool(), extent.tier()}) && (goal_ != MoveGoal::SPREAD || !census.yieldsToRule(extent));
 }
 
 bool GoalPicker::isSuspended(Place place) const {

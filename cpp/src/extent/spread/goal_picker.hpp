@@ -8,7 +8,7 @@ namespace stowage {
 
 /// Picks the moves for spread, or for locality. It passes over the buckets in which the census counts extents that need one, and
 /// keeps a bounded number of moves in the queue. An extent whose move fails, or is refused for each of its segments, is marked. It
-/// then delays neither the others nor balance, and is retried after a pause.
+/// then delays neither the others nor balance, and is retried after a pause. Extents that do not meet the survival rule go first.
 class GoalPicker {
 public:
     GoalPicker(MoveGoal::Value goal, const Settings &settings, SpreadMonitor &monitor, RepositionQueue &queue,
@@ -53,6 +53,7 @@ private:
     void pick(const SpreadCensus &census, Attempt attempt, std::int64_t extentBytes);
     void onDropped(const Reposition &reposition, const Move &move);
     void refuse(std::uint64_t extent);
+    [[nodiscard]] bool mayMoveNow(const SpreadCensus &census, const ExtentSpread &extent) const;
     [[nodiscard]] bool isSuspended(Place place) const;
 
     const MoveGoal::Value goal_;
@@ -67,7 +68,6 @@ private:
     std::map<Place, Suspension> suspensions_;
 
     std::int64_t scan_ = 0;  ///< Of the census that was used last.
-    std::uint16_t refusalMark_ = 0;
     bool isRepairing_ = false;
     bool isRetrying_ = false;
     int waiting_ = 0;

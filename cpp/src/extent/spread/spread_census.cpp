@@ -32,11 +32,14 @@ void SpreadCensus::count(std::size_t bucket, ExtentRecord record, int sign) {
     }
     counts.unreadable += extent.isReadable() ? 0 : sign;
     counts.degraded += extent.isDegraded() ? sign : 0;
+    counts.ruleUnmet += extent.meetsRule() ? 0 : sign;
     counts.local += extent.isLocal() ? sign : 0;
     counts.remote += extent.isRemote() ? sign : 0;
     const auto countMove = [&](MoveGoal::Value goal, SpreadReport::Moves &ofRow, Backlog &ofGoal) {
         if (wantsMove(goal, record, extent)) {
-            const auto counter = isRefused(goal, record) ? &SpreadReport::Moves::refused : &SpreadReport::Moves::waiting;
+            const bool refused = isRefused(goal, record, extent);
+            const auto counter = refused ? &SpreadReport::Moves::refused : &SpreadReport::Moves::waiting;
+            counts.ruleWaiting += goal == MoveGoal::SPREAD && !refused && !extent.meetsRule() ? sign : 0;
             ofRow.*counter += sign;
             ofGoal.byBucket[bucket].*counter += sign;
             ofGoal.extents += sign;
@@ -57,11 +60,17 @@ bool SpreadCensus::wantsMove(MoveGoal::Value goal, ExtentRecord record, const Ex
         return extent.spreadMove() != 0;
     }
     return extent.isRemote() && record.has(ExtentRecord::kMayFollow) && extent.isAtRest() &&
-           (isRefused(MoveGoal::SPREAD, record) || extent.spreadMove() == 0);
+           (isRefused(MoveGoal::SPREAD, record, extent) || extent.spreadMove() == 0);
 }
 
-bool SpreadCensus::isRefused(MoveGoal::Value goal, ExtentRecord record) const {
-    return goal == MoveGoal::SPREAD ? record.mark() == view_.refusalMark() : record.has(ExtentRecord::kLocalityRefused);
+bool SpreadCensus::isRefused(MoveGoal::Value goal, ExtentRecord record, const ExtentSpread &extent) {
+    return goal == MoveGoal::SPREAD ? record.mark() == extent.refusalMark() : record.has(ExtentRecord::kLocalityRefused);
+}
+
+bool SpreadCensus::yieldsToRule(const ExtentSpread &extent) const {
+    return extent.meetsRule() && std::any_of(rows_.begin(), rows_.end(), [&](const SpreadReport::Row &each) {
+               return each.pool == extent.pool() && each.tier == extent.tier() && each.ruleWaiting > 0;
+           });
 }
 
 bool SpreadCensus::lacksExample() const {

@@ -32,7 +32,10 @@ public:
 
     /// Locality waits for the extent's spread, unless that move was refused.
     [[nodiscard]] bool wantsMove(MoveGoal::Value goal, ExtentRecord record, const ExtentSpread &extent) const;
-    [[nodiscard]] bool isRefused(MoveGoal::Value goal, ExtentRecord record) const;
+    [[nodiscard]] static bool isRefused(MoveGoal::Value goal, ExtentRecord record, const ExtentSpread &extent);
+
+    /// Whether an extent must leave spread repair to others in its pool and tier, because it meets the survival rule and they do not.
+    [[nodiscard]] bool yieldsToRule(const ExtentSpread &extent) const;
 
     /// Whether the example of an answer was repaired or deleted, so that only a new scan finds another.
     [[nodiscard]] bool lacksExample() const;

@@ -16,7 +16,8 @@ std::vector<std::uint64_t> outlineOf(const SpreadReport &report) {
             addCounts(extents[0], extents[1], extents[2], extents[3]);
         }
         addCounts(row.unreadable, row.degraded, row.spread.waiting, row.spread.refused, row.movesDone, row.rebuilds, row.local,
-                  row.remote, row.locality.waiting, row.locality.refused, row.tiering.sinksRefused, row.tiering.pinsRefused);
+                  row.remote, row.locality.waiting, row.locality.refused, row.tiering.sinksRefused, row.tiering.pinsRefused,
+                  row.ruleUnmet);
     }
     for (const SpreadReport::Answer &answer : report.answers) {
         outline.insert(outline.end(), {static_cast<std::uint64_t>(answer.check), answer.example});
@@ -95,6 +96,7 @@ SpreadReport SpreadPublisher::reportOf(const SpreadMonitor &monitor, const Sprea
     for (SpreadReport::Row &row : rows) {
         row.movesDone = picker_.movedForSpread(row.pool, row.tier);
         row.rebuilds = rebuilds(monitor, row);
+        row.rule = census.view().ruleDomains(row.pool).rule;
     }
     return report;
 }

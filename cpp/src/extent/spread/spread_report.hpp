@@ -38,6 +38,9 @@ struct SpreadReport {
         int movesDone = 0;
         int rebuilds = 0;
         TieringBacklog tiering{};
+        SurvivalRule::Value rule = SurvivalRule::NONE;
+        int ruleUnmet = 0;
+        int ruleWaiting = 0;  ///< Those of ruleUnmet that wait for a move to improve their spread. Not sent.
     };
 
     /// The answer to one stop check.

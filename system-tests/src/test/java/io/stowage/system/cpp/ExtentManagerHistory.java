@@ -10,6 +10,7 @@ import io.stowage.codecs.ReportSpaceBeginDecoder;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
@@ -55,6 +56,10 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
     /** Callbacks without side effects. They are not recorded, because the two clients make them in different orders. */
     private static final Set<String> UNORDERED = Set.of("bytesOf", "verified", "localBytes");
 
+    private static final List<SurvivalRule> RULES =
+            List.of(SurvivalRule.NONE, SurvivalRule.RACK, SurvivalRule.NONE, SurvivalRule.ZONE, SurvivalRule.BRICK);
+
+    private final SurvivalRule rule;
     private final Random random;
     private final List<String> transcript = new ArrayList<>();
     private final LocalEngine server;
@@ -87,6 +92,7 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
 
     ExtentManagerHistory(final long seed, final int level) {
         random = new Random(seed);
+        rule = level == FeatureLevel.NEWEST ? RULES.get((int) (seed % RULES.size())) : SurvivalRule.NONE;
         table = new Table(random, this::callAndRecord);
         server = new LocalEngine(new Engine(Limits.small(), level), 1_000_000)
                 .observe(this)
@@ -117,6 +123,10 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
             frameBudget = random.nextInt(8) == 0 ? random.nextInt(3) : Integer.MAX_VALUE;
             lossPercent = random.nextInt(25) == 0 ? 50 : 0;
             pollsOnce = random.nextInt(4) == 0;
+            if (step == steps / 3 && rule != SurvivalRule.NONE) {
+                // By now there is data that does not meet the rule.
+                configure(ConfigKey.SURVIVE_LOSS_OF, rule.value());
+            }
             injectRandomEvent();
             operator.act();
             table.act(chunks);
