@@ -157,6 +157,14 @@ class ClusterMetricsTest {
     }
 
     @Test
+    void shouldExportWhatDoesNotMeetTheSurvivalRule() throws IOException {
+        assertThat(metricsAfter(TEST_SCENARIOS.resolve("survival-rule-unmet.jsonl")))
+                .contains(
+                        "stowage_pool_survival_rule_unmet_extents{pool=\"default\",tier=\"capacity\"} 9.0",
+                        "stowage_finding{code=\"SURVIVAL_RULE_UNMET\",level=\"warn\"} 1.0");
+    }
+
+    @Test
     void shouldExportAnExpiredLicence() throws IOException {
         assertThat(metricsAfter(MANUAL.resolve("licence-expired.jsonl")))
                 .contains(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.Survival;
+import io.stowage.client.blocking.SurvivalRuleRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Tier;
@@ -160,7 +161,11 @@ class FailureRiskTest {
                 row.repair(),
                 row.locality(),
                 row.tiering());
-        sandbox.reported(new DataSafety(List.of(new PoolSafety(pool.name(), known, "", 1, 1, false)), List.of(), null));
+        sandbox.reported(new DataSafety(
+                List.of(new PoolSafety(
+                        pool.name(), known, SurvivalRuleRow.none(row.pool(), row.tier()), "", 1, 1, false)),
+                List.of(),
+                null));
     }
 
     private static String table(final int nodes, final int poolSize) {

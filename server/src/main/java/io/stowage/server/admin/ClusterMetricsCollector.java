@@ -135,6 +135,7 @@ final class ClusterMetricsCollector {
             }
             page.add(Metrics.POOL_UNREADABLE, row.unreadable(), pool, tier);
             page.add(Metrics.POOL_DEGRADED, row.degraded(), pool, tier);
+            page.add(Metrics.POOL_RULE_UNMET, each.rule().unmet(), pool, tier);
             page.add(Metrics.POOL_POORLY_SPREAD, row.movesWaiting(), pool, tier, "waiting");
             page.add(Metrics.POOL_POORLY_SPREAD, row.movesRefused(), pool, tier, "refused");
         }

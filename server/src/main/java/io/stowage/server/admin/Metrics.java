@@ -134,6 +134,11 @@ public final class Metrics {
             "tier");
     static final Metric POOL_DEGRADED =
             cluster("stowage_pool_degraded_extents", "extents with a stale or unreachable segment", "pool", "tier");
+    static final Metric POOL_RULE_UNMET = cluster(
+            "stowage_pool_survival_rule_unmet_extents",
+            "extents that are known not to meet the pool's survival rule; 0 without a rule",
+            "pool",
+            "tier");
     static final Metric POOL_POORLY_SPREAD = cluster(
             "stowage_pool_poorly_spread_extents",
             "extents that a move would spread better, by whether that move is waiting or was refused",

@@ -79,6 +79,10 @@ final class ApplicationFindings {
                 policies(rows, "existing extents keep their replica count or erasure code")
                         .withHint(
                                 "enable applyReplicaCounts in the extent manager; for another erasure code, copy the volume or restore its policy");
+            case SURVIVAL_RULE ->
+                policies(rows, "the extents would not meet SURVIVE_LOSS_OF")
+                        .withHint(
+                                "give those volumes more redundancy, add space in the failure domains that lack it, or lower the rule");
             default -> policies(rows, "the extent manager's log has the cause");
         };
     }

@@ -7,6 +7,7 @@ import io.stowage.client.blocking.SpreadReporterRow;
 import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.StopLock;
 import io.stowage.client.blocking.Survival;
+import io.stowage.client.blocking.SurvivalRuleRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.SpreadReportState;
 import io.stowage.codecs.Tier;
@@ -34,6 +35,8 @@ public record DataSafety(
 
     private static final int NAMED_MAX = 5;
 
+    private record Counts(SpreadRow spread, SurvivalRuleRow rule) {}
+
     /** Queries how many failures each pool's data survives, and who holds the lock for stopping nodes. */
     public static DataSafety of(final BlockingQueries state) {
         return of(state, state.headroom());
@@ -46,11 +49,14 @@ public record DataSafety(
     public static DataSafety of(final BlockingQueries state, final List<HeadroomRow> headroom) {
         final ClusterStatus status = state.status();
         final boolean hasSpreadReports = hasSpreadReports(state);
-        final List<SpreadRow> rows =
-                new ArrayList<>(hasSpreadReports ? state.safety().spread() : List.of());
+        final List<Counts> rows =
+                new ArrayList<>(hasSpreadReports ? state.safety().spreadWithRules(Counts::new) : List.of());
         for (final HeadroomRow headroomRow : headroom) {
-            if (rows.stream().noneMatch(row -> row.pool() == headroomRow.pool() && row.tier() == headroomRow.tier())) {
-                rows.add(withoutCounts(headroomRow));
+            if (rows.stream()
+                    .noneMatch(row ->
+                            row.spread.pool() == headroomRow.pool() && row.spread.tier() == headroomRow.tier())) {
+                rows.add(new Counts(
+                        withoutCounts(headroomRow), SurvivalRuleRow.none(headroomRow.pool(), headroomRow.tier())));
             }
         }
         final List<SpreadReporterRow> unreported = reporters(state).stream()
@@ -59,16 +65,17 @@ public record DataSafety(
         final String whyUnknown = hasSpreadReports ? whyUnknown(unreported) : "spread reports need feature level 4";
         final Fleet names = new Fleet(List.of(), List.of(), state.pools());
         final SettingText settings =
-                rows.stream().anyMatch(row -> row.degraded() > 0) ? SettingText.of(state) : SettingText.NONE;
+                rows.stream().anyMatch(row -> row.spread.degraded() > 0) ? SettingText.of(state) : SettingText.NONE;
         return new DataSafety(
                 rows.stream()
                         .map(row -> new PoolSafety(
-                                names.poolName(row.pool()),
-                                row,
+                                names.poolName(row.spread.pool()),
+                                row.spread,
+                                row.rule,
                                 whyUnknown,
                                 status.racks(),
                                 status.zones(),
-                                settings.stopsRebuilds(row.pool())))
+                                settings.stopsRebuilds(row.spread.pool())))
                         .toList(),
                 unreported,
                 hasSpreadReports ? state.safety().stopLock().orElse(null) : null);

@@ -2,6 +2,8 @@ package io.stowage.server.health;
 
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.SurvivalRuleRow;
+import io.stowage.codecs.SurvivalRule;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.OptionalInt;
@@ -13,13 +15,20 @@ import java.util.stream.Stream;
  *
  * @param name the pool's name.
  * @param row the totals of the current reports.
+ * @param rule the pool's survival rule, and how many extents in those reports do not meet it.
  * @param whyUnknown which reports are missing; meaningful only if the row is not known.
  * @param racks the number of racks in the cluster.
  * @param zones the number of zones in the cluster.
  * @param isRebuildDisabled whether the settings let no rebuild start. Extent managers count theirs as queued anyway.
  */
 public record PoolSafety(
-        String name, SpreadRow row, String whyUnknown, int racks, int zones, boolean isRebuildDisabled) {
+        String name,
+        SpreadRow row,
+        SurvivalRuleRow rule,
+        String whyUnknown,
+        int racks,
+        int zones,
+        boolean isRebuildDisabled) {
     /**
      * Sorts by unreadable extents, then by the failures survived, from the chunk level up. Unknown ranks below
      * everything but a proven single point of failure.
@@ -57,6 +66,15 @@ public record PoolSafety(
     /** Returns whether some extent would not survive the failure of a single chunk. */
     public boolean isUnprotected() {
         return row.chunks().none() > 0;
+    }
+
+    public boolean hasRule() {
+        return rule.rule() != SurvivalRule.NONE;
+    }
+
+    /** Returns whether all extents that do not meet the survival rule are counted. */
+    public boolean isRuleCountComplete() {
+        return row.known() && rule.unknown() == 0;
     }
 
     /** Returns the number of extents that a move would spread better over failure domains. */

@@ -4,12 +4,15 @@ import io.stowage.client.blocking.SpreadRow;
 import io.stowage.codecs.SpreadReportState;
 import java.util.List;
 
-/** Creates the findings for unreadable or poorly spread extents, and for overdue spread reports. */
+/** Creates the findings for extents that are unreadable, poorly spread or against the survival rule, and for overdue spread reports. */
 final class SpreadFindings {
     private SpreadFindings() {}
 
     static void add(final List<Finding> findings, final DataSafety safety, final SettingText settings) {
         addUnreadable(findings, safety);
+        safety.pools().stream()
+                .filter(pool -> pool.rule().unmet() > 0)
+                .forEach(pool -> findings.add(unmet(pool, settings)));
         safety.pools().stream()
                 .filter(pool -> pool.poorlySpread() > 0)
                 .forEach(pool -> findings.add(poor(pool, settings)));
@@ -31,6 +34,35 @@ final class SpreadFindings {
                             .map(pool -> concern(pool, Figures.count(pool.row().unreadable(), "extent")))
                             .toList()));
         }
+    }
+
+    private static Finding unmet(final PoolSafety pool, final SettingText settings) {
+        final SpreadRow row = pool.row();
+        final String domain = SurvivalText.ruleDomain(pool);
+        final boolean hasMoves = pool.poorlySpread() > 0;
+        final Finding finding = Finding.of(
+                HealthCode.SURVIVAL_RULE_UNMET,
+                SurvivalText.unmet(pool) + " not meet SURVIVE_LOSS_OF in pool " + pool.name() + " (" + row.tier()
+                        + " tier): the loss of one " + domain + " can make such an extent unreadable",
+                List.of(concern(
+                        pool,
+                        hasMoves
+                                ? SurvivalText.repair(row.repair()) + ": " + SurvivalText.progress(row)
+                                : "no move can repair them now")));
+        return finding.withHint(unmetRemedy(row, domain, settings));
+    }
+
+    private static String unmetRemedy(final SpreadRow row, final String domain, final SettingText settings) {
+        final String addSpace = "bring back any " + domain + " that is down, or free or add space in the " + domain
+                + "s that hold the fewest segments";
+        return switch (row.repair()) {
+            case EVEN ->
+                addSpace + ". No move helps a single replica, or an extent that is too wide for the number of " + domain
+                        + "s";
+            case BLOCKED -> addSpace;
+            case RUNNING -> "wait: spread repair moves these extents first. If moves are refused, " + addSpace;
+            default -> SurvivalText.remedy(row, settings);
+        };
     }
 
     private static Finding poor(final PoolSafety pool, final SettingText settings) {

@@ -2,8 +2,10 @@ package io.stowage.server.health;
 
 import io.stowage.client.blocking.SpreadRow;
 import io.stowage.codecs.BalanceState;
+import io.stowage.codecs.SurvivalRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +37,40 @@ public final class SurvivalText {
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("; "))
                 + remarks(pool);
+    }
+
+    /**
+     * Names the pool's survival rule and says whether the data meets it, such as {@code must survive the loss of a
+     * rack; 12 extents do not meet this rule}. Empty without a rule.
+     */
+    public static String rule(final PoolSafety pool) {
+        if (!pool.hasRule()) {
+            return "";
+        }
+        final String rule = "must survive the loss of a " + ruleDomain(pool);
+        if (pool.rule().unmet() > 0) {
+            return rule + "; " + unmet(pool) + " not meet this rule";
+        } else if (!pool.row().known()) {
+            return rule + "; whether all data meets this rule is not known";
+        } else if (pool.rule().unknown() > 0) {
+            return rule + "; not known for up to " + Figures.count(pool.rule().unknown(), "degraded extent")
+                    + ", whose extent manager does not report on this rule";
+        }
+        return rule + (pool.isEmpty() ? "" : "; all data meets this rule");
+    }
+
+    /** Returns the kind of domain that the pool's survival rule names, such as {@code rack}. */
+    static String ruleDomain(final PoolSafety pool) {
+        final SurvivalRule rule = pool.rule().rule();
+        return rule == SurvivalRule.SBE_UNKNOWN ? "failure domain" : rule.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the start of a sentence about the extents that do not meet the rule, such as {@code 12 extents do}. */
+    static String unmet(final PoolSafety pool) {
+        final long extents = pool.rule().unmet();
+        return (pool.isRuleCountComplete() ? "" : "at least ")
+                + Figures.count(extents, "extent")
+                + (extents == 1 ? " does" : " do");
     }
 
     /**

@@ -65,8 +65,7 @@ class KeeperSurvivalRuleTest {
         store.await(
                 "the keeper knows",
                 () -> cluster.disks.all.values().stream()
-                        .allMatch(disk ->
-                                disk.isUp
+                        .allMatch(disk -> disk.isUp
                                 || !Objects.requireNonNull(store.keeper.chunk(disk.chunk))
                                         .isAlive()));
     }

@@ -110,6 +110,51 @@ class DataSafetyTest {
     }
 
     @Test
+    void shouldShowTheSurvivalRuleAndTheDataThatDoesNotMeetIt() {
+        reportSpread(WELL_SPREAD);
+        assertThat(status()).doesNotContain("must survive");
+
+        requireRackSurvival();
+        assertThat(status())
+                .contains("rule must survive the loss of a rack; whether all data meets this rule is not known");
+
+        reportSpread(WELL_SPREAD + ",'survivalRule':'RACK','ruleUnmet':0");
+        assertThat(status()).contains("rule must survive the loss of a rack; all data meets this rule");
+        assertThat(site.health()).isEqualTo("OK");
+
+        advanceTime(310);
+        reportSpread(POORLY_SPREAD + ",'survivalRule':'RACK','ruleUnmet':7,'movesWaiting':158");
+        assertThat(status()).contains("rack; 7 extents do not meet this rule");
+        assertThat(statusJson().at("/survival/0/rule").stringValue()).isEqualTo("RACK");
+        assertThat(statusJson().at("/survival/0/ruleUnmet").intValue()).isEqualTo(7);
+        assertThat(health())
+                .contains("WARN SURVIVAL_RULE_UNMET: 7 extents do not meet SURVIVE_LOSS_OF in pool default")
+                .contains("spread repair moves these extents first");
+
+        reportSpread(POORLY_SPREAD + ",'survivalRule':'RACK','ruleUnmet':7");
+        assertThat(health()).contains("no move can repair them now", "bring back any rack that is down");
+    }
+
+    @Test
+    void shouldJudgeTheRuleBySurvivalCountsIfAnExtentManagerDoesNotCountIt() {
+        requireRackSurvival();
+
+        reportSpread(POORLY_SPREAD);
+        assertThat(health()).contains("SURVIVAL_RULE_UNMET: 9 extents do not meet");
+
+        reportSpread(POORLY_SPREAD + ",'survivalRule':'NODE','ruleUnmet':0,'degraded':4");
+        assertThat(health()).contains("SURVIVAL_RULE_UNMET: at least 5 extents do not meet");
+
+        reportSpread(POORLY_SPREAD + ",'degraded':40");
+        assertThat(health()).doesNotContain("SURVIVAL_RULE_UNMET");
+        assertThat(status()).contains("rack; not known for up to 9 degraded extents");
+    }
+
+    private void requireRackSurvival() {
+        site.run("{'command':'setConfig','key':'SURVIVE_LOSS_OF','value':3}");
+    }
+
+    @Test
     void shouldShowSurvivalAsUnknownWithoutACurrentReport() {
         reportSpread(WELL_SPREAD);
         site.run("{'command':'moveNode','node':1,'zone':'z','rack':'r2'}");

@@ -60,6 +60,9 @@ public final class SafetyJson {
                 "movesWaiting", row.movesWaiting(),
                 "movesRefused", row.movesRefused(),
                 "repair", row.repair(),
+                "rule", pool.rule().rule(),
+                "ruleUnmet", pool.rule().unmet(),
+                "ruleUnknown", pool.rule().unknown(),
                 "ageMs", row.ageMs(),
                 "text", SurvivalText.statement(pool));
     }

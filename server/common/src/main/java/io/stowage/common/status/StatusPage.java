@@ -20,6 +20,7 @@ import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolSafety;
 import io.stowage.server.health.Problem;
 import io.stowage.server.health.ServerDisk;
 import io.stowage.server.health.SurvivalText;
@@ -230,11 +231,16 @@ public final class StatusPage {
     }
 
     private static void addSurvival(final List<String> lines, final DataSafety safety) {
-        safety.pools().stream()
-                .filter(pool -> !pool.isEmpty())
-                .forEach(pool -> lines.add("survives  "
-                        + label(pool.name(), pool.row().tier(), safety.pools().size())
-                        + SurvivalText.statement(pool)));
+        for (final PoolSafety pool : safety.pools()) {
+            final String label =
+                    label(pool.name(), pool.row().tier(), safety.pools().size());
+            if (!pool.isEmpty()) {
+                lines.add("survives  " + label + SurvivalText.statement(pool));
+            }
+            if (pool.hasRule()) {
+                lines.add("rule      " + label + SurvivalText.rule(pool));
+            }
+        }
     }
 
     /**
