@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls a store, remembers what it has acknowledged, and checks each rule as soon as it can be broken. */
 final class CheckedStore<S> {
-    private static final int BLOCK_BYTES = 4_096;
+    static final int BLOCK_BYTES = 4_096;
 
     private final StoreContract<S> contract;
     private final Cluster cluster;
@@ -122,7 +122,7 @@ final class CheckedStore<S> {
         }
     }
 
-    private <T> T call(final Callable<T> action) {
+    <T> T call(final Callable<T> action) {
         final T result;
         try {
             result = action.call();
@@ -187,12 +187,16 @@ final class CheckedStore<S> {
 
     /** Repeats the extent's failed write, or else writes all of a new extent or a random part of an older one. */
     void write(final long id) {
+        send(id);
+        verifySegments(id);
+    }
+
+    private void send(final long id) {
         final Expected expected = expected(id);
         if (!expected.isUncertain()) {
             chooseWrite(expected);
         }
-        final List<TestDisk> down =
-                cluster.disks.stream().filter(disk -> !disk.isUp()).toList();
+        final List<TestDisk> down = disksDown();
         expected.wasWrittenDuringCopy |= observed().keeper.isCopying(id);
         call(() -> {
             contract.write(
@@ -209,23 +213,78 @@ final class CheckedStore<S> {
                         .map(segment -> contract.stowage().disk(segment.chunk()))
                         .allMatch(disk -> down.contains(disk) && !disk.isUp()),
                 () -> "A write to extent " + id + " was acknowledged while all its disks were down");
+        checkAcknowledged(id, down);
+    }
+
+    /** Checks the table after an acknowledged write, given the disks that were down when the write began. */
+    void checkAcknowledged(final long id, final List<TestDisk> down) {
         for (final TestDisk disk : down) {
             Rule.MARK_STALE.check(
                     disk.isUp() || !extent(id).currentChunks().contains(disk.id()),
                     () -> "Extent " + id + " was written while " + disk
                             + " was down, but its segment there is still current");
         }
-        verifySegments(id);
+        Rule.RECORD_GENERATION.check(
+                extent(id).generation() > 0,
+                () -> "A write to extent " + id + " was acknowledged, but the table has it as never written");
     }
 
     /** Writes a whole extent, with what {@code fill} puts into an array of zeros. */
     void overwrite(final long id, final Consumer<byte[]> fill) {
+        overwriteUnverified(id, fill);
+        verifySegments(id);
+    }
+
+    /** Like {@link #overwrite}, for a fault during which even a current segment may be unreadable. */
+    void overwriteUnverified(final long id, final Consumer<byte[]> fill) {
         final Expected expected = expected(id);
         expected.data = new byte[ClusterContract.sizeOf(expected.verified.kind())];
         fill.accept(expected.data);
         expected.unacknowledgedFrom = 0;
         expected.unacknowledgedTo = expected.data.length;
-        write(id);
+        send(id);
+    }
+
+    /** Gives up the knowledge of an extent's content, and returns it. The next {@link #write} replaces all of it. */
+    byte[] takeContent(final long id) {
+        final Expected expected = expected(id);
+        final byte[] content = expected.data;
+        expected.data = new byte[0];
+        expected.unacknowledgedTo = 0;
+        return content;
+    }
+
+    List<TestDisk> disksDown() {
+        return cluster.disks.stream().filter(disk -> !disk.isUp()).toList();
+    }
+
+    /** Makes a call that is allowed to fail, and returns whether it succeeded. */
+    boolean attempt(final Runnable call) {
+        try {
+            call.run();
+            return true;
+        } catch (final CallFailed allowed) {
+            cluster.errors.add(allowed);
+            return false;
+        }
+    }
+
+    /** Runs code in a store that has reason to give up: it may fail, or wait for ever. Cut the power afterwards. */
+    void attemptFor(final long timeoutMs, final Runnable call) {
+        final long endMs = cluster.nowMs() + timeoutMs;
+        final Runnable timeout = () -> {
+            if (cluster.nowMs() > endMs) {
+                throw new PowerCut();
+            }
+        };
+        cluster.pollers.add(timeout);
+        try {
+            call.run();
+        } catch (final RuntimeException | PowerCut gaveUp) {
+            cluster.errors.add(gaveUp);
+        } finally {
+            cluster.pollers.remove(timeout);
+        }
     }
 
     private void chooseWrite(final Expected expected) {
@@ -253,6 +312,11 @@ final class CheckedStore<S> {
         }
     }
 
+    /** Reads an extent, and ignores the result. */
+    void readUnverified(final long id) {
+        call(() -> contract.read(store(), id));
+    }
+
     /** Reads an extent of which a current segment is known to be wrong. */
     void readDamaged(final long id) {
         Rule.READ_LATEST.checkBytes(expected(id).data, call(() -> contract.read(store(), id)), () -> "Extent " + id);
@@ -278,25 +342,32 @@ final class CheckedStore<S> {
             final Rule rule = !isCopy
                     ? Rule.DURABLE_DATA
                     : expected.wasWrittenDuringCopy ? Rule.WRITE_DURING_COPY : Rule.COPY_CONTENT;
-            try {
-                rule.checkBytes(
-                        expected.data,
-                        rule.require("read extent " + id, () -> contract.readSegments(store(), extent, chunks)),
-                        () -> ClusterContract.describe(extent, chunks));
-            } catch (final Rule.Violation violation) {
-                checkBackground();
-                // If the read took time, the keeper may have moved the segment and deleted it.
-                if (extent.kind().equals(extent(id).kind())
-                        && chunks.stream().allMatch(chunk -> extent(id).indexOf(chunk.id()) >= 0)) {
-                    throw violation;
-                }
-            }
+            checkSegments(
+                    rule,
+                    extent,
+                    chunks,
+                    found -> rule.checkBytes(expected.data, found, () -> ClusterContract.describe(extent, chunks)));
         }
         expected.verified = extent;
         expected.wasWrittenDuringCopy &= observed().keeper.isCopying(id) || !hasSameLayout(extent, extent(id));
     }
 
-    private static boolean hasSameLayout(final Extent one, final Extent other) {
+    /** Reads an extent from these chunks, and checks the result. A failure to read breaks the given rule. */
+    void checkSegments(final Rule rule, final Extent extent, final List<Chunk> chunks, final Consumer<byte[]> check) {
+        final long id = extent.id();
+        try {
+            check.accept(rule.require("read extent " + id, () -> contract.readSegments(store(), extent, chunks)));
+        } catch (final Rule.Violation violation) {
+            checkBackground();
+            // If the read took time, the keeper may have moved the segment and deleted it.
+            if (extent.kind().equals(extent(id).kind())
+                    && chunks.stream().allMatch(chunk -> extent(id).indexOf(chunk.id()) >= 0)) {
+                throw violation;
+            }
+        }
+    }
+
+    static boolean hasSameLayout(final Extent one, final Extent other) {
         return one.kind().equals(other.kind()) && one.segments().equals(other.segments());
     }
 

@@ -22,12 +22,12 @@ record DataPathFaults(FaultRun<?> run, TestStowage stowage, CheckedStore<?> stor
     /** Exposes a read of a stale segment, whichever one the store prefers, and a copy that leaves old data in it. */
     void refreshWithZeros() {
         run.begin("the refresh of a segment that missed a write of zeros");
-        final Extent extent = anyExtent();
+        final Extent extent = run.writtenExtent();
         for (final int chunk : extent.currentChunks()) {
             stop(List.of(chunk));
-            attempt(() -> store.overwrite(extent.id(), _ -> {}));
+            store.attempt(() -> store.overwrite(extent.id(), _ -> {}));
             stowage.await("the disk is up again", stowage.disk(chunk)::isUp);
-            attempt(() -> store.read(extent.id()));
+            store.attempt(() -> store.read(extent.id()));
             run.verifyAll();
             store.overwrite(extent.id(), random::nextBytes);
             run.settle();
@@ -37,10 +37,10 @@ record DataPathFaults(FaultRun<?> run, TestStowage stowage, CheckedStore<?> stor
     /** Fails a write on every disk. If the write stays open, the extent's next copy cannot end. */
     void failWrite() {
         run.begin("a write while all disks of its extent are down");
-        final Extent extent = anyExtent();
+        final Extent extent = run.writtenExtent();
         final long id = extent.id();
         stop(extent.currentChunks());
-        if (!attempt(() -> store.write(id))) {
+        if (!store.attempt(() -> store.write(id))) {
             stowage.advance(Duration.ofMillis(OUTAGE_MS));
             store.markStale(id, run.any(extent.currentChunks()));
             final Cluster cluster = stowage.cluster();
@@ -51,6 +51,15 @@ record DataPathFaults(FaultRun<?> run, TestStowage stowage, CheckedStore<?> stor
                     () -> "No copy of extent " + id + " succeeds since a write to it failed" + cluster.diagnosis());
         }
         run.verifyAll();
+    }
+
+    /** Exposes a store that remembers where an extent was. */
+    void writeAfterRebuild() {
+        run.begin("a write after a rebuild");
+        final Extent extent = run.writtenExtent();
+        run.lose(List.of(stowage.disk(run.any(extent.currentChunks()))));
+        run.verifyAll();
+        Rule.CURRENT_SEGMENTS.explain("A segment has moved since the last write", () -> store.write(extent.id()));
     }
 
     void rollBackDisks() {
@@ -65,7 +74,7 @@ record DataPathFaults(FaultRun<?> run, TestStowage stowage, CheckedStore<?> stor
     private void rollBackDisk(final String name, final LongConsumer access) {
         run.begin("a " + name + " after a disk was rolled back");
         final Cluster cluster = stowage.cluster();
-        final Extent accessed = anyExtent();
+        final Extent accessed = run.writtenExtent();
         final TestDisk disk = stowage.disk(accessed.currentChunks().getFirst());
         final Map<Path, byte[]> image = cluster.drive.backUp(disk.directory());
         final List<Extent> outdated = extentsOn(disk).stream()
@@ -88,7 +97,7 @@ record DataPathFaults(FaultRun<?> run, TestStowage stowage, CheckedStore<?> stor
         store.open(Rule.DURABLE_SAVE);
         final String situation = "The disk of " + disk + " has lost its latest writes";
         if (hasNewerGeneration(accessed)) {
-            Rule.CHECK_GENERATION.explain(situation, () -> attempt(() -> access.accept(accessed.id())));
+            Rule.CHECK_GENERATION.explain(situation, () -> store.attempt(() -> access.accept(accessed.id())));
         }
         cluster.unlistedChunks.clear();
         stowage.advance(COMPARISON_TIME);
@@ -105,28 +114,9 @@ record DataPathFaults(FaultRun<?> run, TestStowage stowage, CheckedStore<?> stor
                 .toList();
     }
 
-    /** Returns an extent that has data and all its segments. */
-    private Extent anyExtent() {
-        final long id = run.any(store.ids());
-        store.write(id);
-        run.settle();
-        return store.extent(id);
-    }
-
     private void stop(final List<Integer> chunks) {
         final List<TestDisk> disks = chunks.stream().map(stowage::disk).toList();
         disks.forEach(TestDisk::stop);
         run.after(OUTAGE_MS, () -> disks.forEach(TestDisk::start));
-    }
-
-    /** Makes a call that is allowed to fail, and returns whether it succeeded. */
-    private boolean attempt(final Runnable call) {
-        try {
-            call.run();
-            return true;
-        } catch (final CheckedStore.CallFailed allowed) {
-            stowage.cluster().errors.add(allowed);
-            return false;
-        }
     }
 }

@@ -3,7 +3,6 @@ package io.stowage.testkit;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
-import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.KeeperStatus;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
@@ -79,9 +78,17 @@ final class FaultRun<S> {
             }
             restartAfterDeletion();
             final DataPathFaults dataPath = new DataPathFaults(this, stowage, store, random);
+            dataPath.writeAfterRebuild();
             dataPath.refreshWithZeros();
             dataPath.failWrite();
-            deleteLate();
+            final GenerationFaults generations = new GenerationFaults(this, stowage, store, random);
+            generations.recordWrite();
+            generations.failWriteOnAllButOne();
+            final LateRequests late = new LateRequests(this, stowage, store, random);
+            late.deleteLate();
+            late.writeLate();
+            late.rejectRequests();
+            new OverlappingCalls<>(this, contract, store, random).run();
             final List<Incident> incidents = new ArrayList<>();
             for (final Fault fault : Fault.values()) {
                 Stream.of(Complication.values())
@@ -100,21 +107,6 @@ final class FaultRun<S> {
         } finally {
             cluster.pollers.clear();
             store.close();
-        }
-    }
-
-    private void deleteLate() {
-        final ObservedDisks observed = store.observed();
-        if (observed.usesFencing()) {
-            begin("a late deletion");
-            final long id = any(store.ids());
-            final FencingToken late = observed.keeper.fencingToken();
-            store.write(id);
-            final Extent extent = store.extent(id);
-            for (final int chunk : extent.currentChunks()) {
-                new FencingChecks(stowage, observed.disks)
-                        .requireRejected(extent, stowage.disk(chunk).asHealthyChunk(), late, "a write");
-            }
         }
     }
 
@@ -191,7 +183,7 @@ final class FaultRun<S> {
     }
 
     /** Replaces disks with empty ones, or only stops them if an extent would not survive that. */
-    private void lose(final List<TestDisk> disks) {
+    void lose(final List<TestDisk> disks) {
         if (allExtents().stream()
                 .allMatch(extent -> extent.currentChunks().stream()
                                 .filter(chunk -> !disks.contains(stowage.disk(chunk)))
@@ -215,7 +207,7 @@ final class FaultRun<S> {
         }
     }
 
-    private void powerCycle() {
+    void powerCycle() {
         store.powerCycle(() -> stowage.onTick(this::onTick));
     }
 
@@ -295,6 +287,14 @@ final class FaultRun<S> {
 
     private boolean isInUse(final TestDisk disk) {
         return disk.isUp() && !drained.contains(disk.id());
+    }
+
+    /** Returns an extent that has data and all its segments. */
+    Extent writtenExtent() {
+        final long id = any(store.ids());
+        store.write(id);
+        settle();
+        return store.extent(id);
     }
 
     List<Extent> allExtents() {

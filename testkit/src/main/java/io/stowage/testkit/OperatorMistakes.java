@@ -28,6 +28,9 @@ final class OperatorMistakes<S> {
     /** Longer than a keeper waits for the server after a pause. */
     private static final long PARTITION_MS = 8_000;
 
+    /** Shorter than that wait, so that the keeper learns of its successor in time. */
+    private static final long CONFIRMATION_DELAY_MS = 1_000;
+
     private final FaultRun<S> run;
     private final StoreContract<S> contract;
     private final CheckedStore<S> store;
@@ -75,6 +78,9 @@ final class OperatorMistakes<S> {
         startOn("a foreign table", this::makeTableForeign);
         startSecondManager();
         freeze(true);
+        if (store.observed().usesFencing()) {
+            readUnwrittenAfterReplacement();
+        }
     }
 
     private Instance startOn(final String name, final Callable<Map<Path, byte[]>> table) {
@@ -135,12 +141,7 @@ final class OperatorMistakes<S> {
         store.markStale(id, run.any(store.extent(id).currentChunks()));
         stowage.await("a copy begins", () -> !frozen.copying().isEmpty() || run.isSettled());
         stowage.advance(Duration.ofMillis(random.nextInt(500)));
-        final List<Runnable> pollers = List.copyOf(cluster.pollers);
-        cluster.pollers.clear();
-        cluster.keepers.clear();
-        frozen.checkResults(CompletableFuture::completedFuture);
-        stowage.await("the requests in flight have ended", cluster.executor::isIdle);
-        stowage.advance(Duration.ofSeconds(random.nextInt(3, isReplaced ? 20 : 90)));
+        final List<Runnable> pollers = suspend(Duration.ofSeconds(random.nextInt(3, isReplaced ? 20 : 90)));
         try (Instance standby = new Instance(Set.of())) {
             if (isReplaced && takeOver(standby)) {
                 store.ids().forEach(store::write);
@@ -159,6 +160,57 @@ final class OperatorMistakes<S> {
         reopen(Rule.SINGLE_MANAGER, "The frozen manager has resumed");
     }
 
+    /** Stops polling the store, lets time pass, and returns the pollers that resume it. */
+    private List<Runnable> suspend(final Duration time) {
+        final List<Runnable> pollers = List.copyOf(cluster.pollers);
+        store.observed().checkResults(CompletableFuture::completedFuture);
+        cluster.pollers.clear();
+        cluster.keepers.clear();
+        stowage.await("the requests in flight have ended", cluster.executor::isIdle);
+        stowage.advance(time);
+        return pollers;
+    }
+
+    /** A read of an unwritten extent need not reach a daemon, so no fence protects it. */
+    private void readUnwrittenAfterReplacement() {
+        run.begin("a read by a replaced extent manager");
+        final long id = store.create();
+        awaitAcknowledgedTable();
+        final S first = store.store();
+        final Extent unwritten = store.extent(id);
+        final List<Runnable> pollers = suspend(Duration.ofSeconds(3));
+        try (Instance standby = new Instance(Set.of())) {
+            if (takeOver(standby)) {
+                store.write(id);
+                resumeWithRead(pollers, first, unwritten);
+            }
+            cutPower(first, standby);
+        } catch (final AssertionError | RuntimeException failure) {
+            Drive.closeQuietly(first);
+            throw failure;
+        }
+        reopen(Rule.SINGLE_MANAGER, "The frozen manager has resumed");
+        store.write(id);
+    }
+
+    private void resumeWithRead(final List<Runnable> pollers, final S replaced, final Extent unwritten) {
+        final long id = unwritten.id();
+        final byte[] written = store.takeContent(id);
+        pollers.forEach(poller -> stowage.onTick(tolerant(poller)));
+        cluster.server.holdReplies(true);
+        run.after(CONFIRMATION_DELAY_MS, () -> cluster.server.holdReplies(false));
+        cluster.tick(false);
+        store.attemptFor(EXPOSURE.toMillis(), () -> {
+            final byte[] found = store.call(() -> contract.read(replaced, id));
+            // In one process, the two instances may each have a fence of their own, which misses a move.
+            if (CheckedStore.hasSameLayout(unwritten, store.extent(id))) {
+                Rule.UNWRITTEN_READ.checkBytes(
+                        written, found, () -> "The successor has written extent " + id + ", but the read");
+            }
+        });
+        stowage.advance(Duration.ofMillis(CONFIRMATION_DELAY_MS));
+    }
+
     /** Resumes a replaced manager, which at first cannot reach the server, while its successor writes to an extent. */
     private void resumeDuringWrites(final List<Runnable> pollers, final long id) {
         pollers.forEach(poller -> stowage.onTick(tolerant(poller)));
@@ -174,7 +226,7 @@ final class OperatorMistakes<S> {
     /** Returns false if the store cannot be opened twice, for example because it locks its disks. */
     private boolean takeOver(final Instance standby) {
         final String directory = cluster.managerDirectory;
-        moveTo("standby-extent-manager", tableFiles());
+        moveTo("standby-of-" + directory, tableFiles());
         standby.start(Duration.ZERO);
         if (standby.observed == null) {
             cluster.managerDirectory = directory;

@@ -26,6 +26,12 @@ enum Rule {
     SINGLE_MANAGER("a refused, frozen or replaced extent manager does no harm"),
     UNIQUE_ID("an extent ID is never used again, not even after a deletion or a restart"),
     MARK_STALE("a segment that missed a write is marked stale before the write is acknowledged"),
+    REFUSED_MARK("a write fails if the keeper refuses to mark a segment that missed it"),
+    CURRENT_SEGMENTS("a write goes to the segments that the table has when the write begins"),
+    RECORD_GENERATION("the table has the generation of each acknowledged write"),
+    RISING_GENERATION("a write has a higher generation than any before it, even a failed one"),
+    WRITE_ORDER("overlapping writes to an extent all take effect, in the same order on every segment"),
+    LATE_REQUEST("a request that has timed out does not take effect after a later one"),
     WRITE_STORED("a write fails unless enough segments have stored it"),
     CLOSE_WRITE("every ExtentWrite is closed, also if the write fails"),
     CHECK_GENERATION("reads and writes reject a segment whose generation is below the table's"),
@@ -41,6 +47,8 @@ enum Rule {
     DELETE_SEGMENT("a deletion removes that segment only, and succeeds if it is absent"),
     FENCING(
             "with fencing, a daemon rejects a lower epoch, also after a power cut, and a call that a later one has superseded"),
+    REJECTED_REQUEST("a segment is not marked stale because its daemon rejected a fencing token"),
+    UNWRITTEN_READ("with fencing, a replaced extent manager does not read an extent as unwritten"),
     PROGRESS("without faults, calls succeed and repairs end");
 
     private final String statement;

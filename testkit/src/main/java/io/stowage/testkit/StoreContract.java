@@ -4,6 +4,7 @@ import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -17,8 +18,9 @@ import org.junit.jupiter.api.TestFactory;
  * If the table has an identity and is in {@link TestStowage#directory}, it opens the store on an empty, an earlier and a
  * foreign table, and opens a second instance in another directory.
  *
- * <p>The methods are called one at a time, and may fail during a fault. They wait with {@link TestStowage#await} or the
- * session's idle strategy. Keep the extents small, such as 64 KiB, and copy them in a dozen blocks or more.
+ * <p>The abstract methods are called one at a time, and may fail during a fault. They wait with
+ * {@link TestStowage#await} or the session's idle strategy. If the store takes overlapping calls, also override
+ * {@link #startWrite} and {@link #startRead}. Keep the extents small, such as 64 KiB, and copy them in a dozen blocks or more.
  *
  * <p>The seeds are 1 to 3. The system properties {@code tests.stowage.seed} and {@code tests.stowage.runs} set the first
  * seed and their number.
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.TestFactory;
  * @param <S> the store, which is closed if it is {@link AutoCloseable}.
  */
 public abstract class StoreContract<S> extends ClusterContract {
+    private boolean writesOneAtATime;
+
     /** Creates the test. */
     protected StoreContract() {}
 
@@ -49,6 +53,34 @@ public abstract class StoreContract<S> extends ClusterContract {
 
     /** Deletes an extent. */
     protected abstract void delete(S store, long id) throws Exception;
+
+    /**
+     * Starts a write, and returns a future that succeeds once it is durable. Override this to have overlapping calls
+     * tested. The store must queue a write that it cannot begin yet. Up to eight calls are in flight, also for the same
+     * bytes, and the first write to an extent may cover only a part of it.
+     *
+     * <p>The future may complete on any thread, such as in an action of {@link TestStowage#onTick}. By default, this
+     * method calls {@link #write}, and no calls overlap.
+     */
+    protected CompletableFuture<?> startWrite(final S store, final long id, final int offset, final byte[] data)
+            throws Exception {
+        writesOneAtATime = true;
+        write(store, id, offset, data);
+        return CompletableFuture.completedFuture(id);
+    }
+
+    /**
+     * Starts to read a whole extent while other calls are in flight. Bytes that were never written read as zeros. By
+     * default, this method calls {@link #read}. It is used only if {@link #startWrite} is overridden.
+     */
+    protected CompletableFuture<byte[]> startRead(final S store, final long id) throws Exception {
+        return CompletableFuture.completedFuture(read(store, id));
+    }
+
+    /** Returns whether the default of {@link #startWrite} has run. */
+    final boolean writesOneAtATime() {
+        return writesOneAtATime;
+    }
 
     @TestFactory
     final Stream<DynamicTest> faultRun() {

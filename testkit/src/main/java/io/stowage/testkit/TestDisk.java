@@ -33,6 +33,7 @@ public final class TestDisk {
     private long fence = ChunkMeasurement.NO_FENCE;
     private volatile boolean isUp = true;
     private boolean isLost;
+    private boolean isSilent;
 
     TestDisk(final LocalServer server, final Drive drive, final Topology.Disk layout, final String ip, final int port) {
         this.server = server;
@@ -90,6 +91,7 @@ public final class TestDisk {
         }
         daemon.restart(server.nextSessionId());
         fence = ChunkMeasurement.NO_FENCE;
+        isSilent = false;
         setUp(true);
     }
 
@@ -111,6 +113,11 @@ public final class TestDisk {
         }
         fills.put(tier, share);
         report();
+    }
+
+    /** Cuts the daemon off from the server until its next start. It still serves the store. */
+    void silence() {
+        isSilent = true;
     }
 
     private void setUp(final boolean value) {
@@ -139,7 +146,7 @@ public final class TestDisk {
                     engine.begin(new DiskGoneEncoder(), daemon).port(port);
             gone.ip().high(address.high()).low(address.low());
             engine.submit(gone.encodedLength());
-        } else if (isUp) {
+        } else if (isUp && !isSilent) {
             final KeepAliveWriter keepAlive = engine.keepAlive(daemon, fence);
             layout.bytes()
                     .forEach((tier, bytes) ->

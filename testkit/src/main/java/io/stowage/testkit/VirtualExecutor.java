@@ -15,6 +15,8 @@ final class VirtualExecutor implements Executor {
     private final Queue<Task> tasks = new PriorityQueue<>(Comparator.comparingLong(Task::dueMs));
     private final Random random;
     private final LongSupplier clockMs;
+    private long nextDelayMs;
+    private @Nullable Task late;
 
     private record Task(long dueMs, Runnable action) {}
 
@@ -25,7 +27,30 @@ final class VirtualExecutor implements Executor {
 
     @Override
     public synchronized void execute(final Runnable action) {
-        tasks.add(new Task(clockMs.getAsLong() + 1 + random.nextInt(MAX_DELAY_MS), action));
+        if (nextDelayMs > 0) {
+            late = new Task(clockMs.getAsLong() + nextDelayMs, action);
+            nextDelayMs = 0;
+            tasks.add(late);
+        } else {
+            tasks.add(new Task(clockMs.getAsLong() + 1 + random.nextInt(MAX_DELAY_MS), action));
+        }
+    }
+
+    /** Gives the next task this delay instead of a random one; 0 withdraws that. */
+    synchronized void delayNext(final long delayMs) {
+        nextDelayMs = delayMs;
+    }
+
+    /** Returns whether the task that {@link #delayNext} has delayed is still waiting. */
+    synchronized boolean hasLateTask() {
+        return tasks.contains(late);
+    }
+
+    /** Ends the delay of that task. */
+    synchronized void releaseLateTask() {
+        if (late != null && tasks.remove(late)) {
+            tasks.add(new Task(clockMs.getAsLong(), late.action));
+        }
     }
 
     void runDue() {

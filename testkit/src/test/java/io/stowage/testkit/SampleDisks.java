@@ -292,6 +292,12 @@ final class SampleDisks implements TieredDisks {
         return Objects.requireNonNull(fences.get(chunk));
     }
 
+    void checkEpoch(final int chunk, final FencingToken token) throws IOException {
+        if (isFenced) {
+            fenceOf(chunk).checkEpoch(token);
+        }
+    }
+
     void fenced(
             final Mistake omission,
             final FencingToken token,

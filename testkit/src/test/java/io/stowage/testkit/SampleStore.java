@@ -1,11 +1,13 @@
 package io.stowage.testkit;
 
+import io.stowage.client.SessionContext;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.ExtentWrite;
+import io.stowage.client.keeper.FencedException;
 import io.stowage.client.keeper.Segment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +30,7 @@ final class SampleStore implements AutoCloseable {
     private final TestStowage stowage;
     private final Mistake mistake;
     private long lastId;
+    private long lastGeneration;
 
     SampleStore(final TestStowage stowage, final Mistake mistake) throws IOException {
         this(stowage, stowage.directory(), stowage.directory(), mistake, false);
@@ -46,7 +49,9 @@ final class SampleStore implements AutoCloseable {
         table = isAsync ? new QueuedTable(files, stowage.executor(), mistake) : files;
         disks = new SampleDisks(stowage, stowage.executor(), mistake);
         disks.isFenced &= identityDirectory != null;
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(stowage.session(), table, disks)
+        final SessionContext session = stowage.session();
+        lastGeneration = session.incarnation() << 32;
+        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, disks)
                 .asyncTableChanges(isAsync)
                 .elevationWindowNs(TimeUnit.SECONDS.toNanos(10)));
         lastId = files.highestId();
@@ -69,7 +74,7 @@ final class SampleStore implements AutoCloseable {
         }
         try (ExtentWrite _ = mistake == Mistake.FAILED_WRITE_NOT_CLOSED ? null : write) {
             keeper.touch(id);
-            final Extent next = extent(id).withGeneration(extent(id).generation() + 1);
+            final Extent next = extent(id).withGeneration(++lastGeneration);
             for (final int chunk : next.currentChunks()) {
                 try {
                     if (mistake != Mistake.WRITE_IGNORES_GENERATION && isOutdated(id, chunk)) {
@@ -82,6 +87,8 @@ final class SampleStore implements AutoCloseable {
                             next.kind().tier(),
                             id,
                             () -> disks.write(chunk, next, offset, data, mistake != Mistake.WRITE_NOT_FLUSHED));
+                } catch (final FencedException rejected) {
+                    throw rejected;
                 } catch (final IOException missed) {
                     if (mistake != Mistake.MARK_STALE_MISSED
                             && !markStale(id, chunk)
