@@ -1902,6 +1902,19 @@
       <field name="thinUsableBytes" id="40" type="uint64" presence="optional" sinceVersion="7" description="Maximum usage, bytes; below thinUsedBytes if the limit is exceeded"/>
       <field name="thinNewBytes" id="41" type="uint64" presence="optional" sinceVersion="7" description="Space left for new thin data, regardless of the licence, bytes"/>
       <field name="poolConfigured" id="42" type="FailureDomain" presence="optional" sinceVersion="8" description="The REBUILD_HEADROOM that applies to this pool; absent: as configured for the cluster"/>
+      <field name="survivalRule" id="43" type="SurvivalRule" presence="optional" sinceVersion="8" description="The pool's SURVIVE_LOSS_OF. If NONE, the next five fields are 0"/>
+      <field name="survivalDomains" id="44" type="uint32" presence="optional" sinceVersion="8" description="Domains of that kind with a chunk that is not being removed"/>
+      <field name="unprotectedWidths" id="45" type="uint64" presence="optional" sinceVersion="8" description="The widths in use whose new extents are refused whatever the free space, because they cannot meet the rule; bits as in widths"/>
+      <field name="survivalStrandedBytes" id="46" type="uint64" presence="optional" sinceVersion="8" description="The part of strandedBytes that only the rule keeps from new data"/>
+      <field name="fullDomainNode" id="47" type="uint32" presence="optional" sinceVersion="8" description="A node in the domain with the least free space; 0: the rule strands nothing"/>
+      <field name="rebuildAllowanceBytes" id="54" type="uint64" presence="optional" sinceVersion="8" description="New data that the rebuild headroom alone would allow, at most capacityBytes"/>
+    </group>
+    <group name="layouts" id="48" dimensionType="groupSizeEncoding" sinceVersion="8" description="One entry per width in use in the pools and tiers of this page">
+      <field name="pool" id="49" type="uint32" description="Pool id"/>
+      <field name="tier" id="50" type="Tier" description="Tier"/>
+      <field name="width" id="51" type="uint8" description="Segments of an extent"/>
+      <field name="tolerance" id="52" type="uint8" description="How many of them may be lost"/>
+      <field name="known" id="53" type="BooleanType" description="FALSE: the tolerance is assumed, because no such extent was granted since feature level 8"/>
     </group>
   </sbe:message>
 
@@ -2012,6 +2025,9 @@
       <field name="feasibility" id="32" type="Feasibility" presence="optional" sinceVersion="4" description="Distinguishes a drain that cannot complete from one that might; below level 4 never NOT_KNOWN"/>
       <field name="fitsBySums" id="33" type="BooleanType" presence="optional" sinceVersion="4" description="The meaning of feasible at feature level 3: the total space suffices, rebuilds included, although the last segments may find no destination"/>
       <field name="fullestAtMostPpm" id="34" type="uint32" presence="optional" sinceVersion="5" description="Upper bound on the fill of a chunk after the drain, rebuilds and balance, parts per million; null: not known"/>
+      <field name="survivalRule" id="35" type="SurvivalRule" presence="optional" sinceVersion="8" description="The pool's SURVIVE_LOSS_OF if it is why feasibility is not YES; otherwise NONE, and the next two fields are 0"/>
+      <field name="lackingDomainNode" id="36" type="uint32" presence="optional" sinceVersion="8" description="A node in the domain that most needs free space or nodes"/>
+      <field name="unprotectedWidth" id="37" type="uint8" presence="optional" sinceVersion="8" description="A width in use for which too few domains or nodes remain; 0: only space is lacking"/>
     </group>
   </sbe:message>
   <sbe:message name="DisksReply" id="269" sinceVersion="3" description="Reply to DisksQuery">

@@ -2,6 +2,7 @@ package io.stowage.engine;
 
 import io.stowage.codecs.MemberStatusReplyEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.engine.audit.AuditRecorder;
@@ -19,6 +20,7 @@ import io.stowage.engine.query.QueryDispatcher;
 import io.stowage.engine.snapshot.SnapshotHashes;
 import io.stowage.engine.snapshot.SnapshotLoader;
 import io.stowage.engine.snapshot.SnapshotTaker;
+import io.stowage.engine.space.ExtentWidths;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.HostText;
 import io.stowage.engine.state.LoggedLimits;
@@ -287,6 +289,14 @@ public final class Engine implements AutoCloseable {
     /** Returns the number of entries applied since the log began. */
     public long commands() {
         return commandCount;
+    }
+
+    /**
+     * Makes extents of {@code width} segments, of which {@code tolerance} may be lost, count as in use in a tier of the
+     * pool with this ID. It bypasses the log, and so is only for a copy of the state that serves a plan.
+     */
+    public void assumeLayout(final int pool, final Tier tier, final int width, final int tolerance) {
+        new ExtentWidths(tables).assume(tables.pools.findById(pool), tier.value(), width, width - tolerance);
     }
 
     /** Returns the off-heap memory allocated for all tables. */

@@ -439,6 +439,21 @@ public sealed class BlockingQueries permits BlockingOperator {
                 .toList();
     }
 
+    /**
+     * Returns the layouts in use in each pool, and how the survival rule limits their free space.
+     *
+     * @return one row for each pool and tier that has capacity, in the order of {@link #headroom}; empty from a server
+     *     before version 0.8.
+     */
+    public List<SurvivalSpaceRow> survivalSpace() {
+        return listing(row -> row, after -> {
+            final var reply = request(
+                    begin(new HeadroomQueryEncoder()).after(after).ignoreLicence(ignoresLicence),
+                    new HeadroomReplyDecoder());
+            return new Page<SurvivalSpaceRow>(reply.next(), SurvivalSpaceRow.of(reply));
+        });
+    }
+
     private <T> List<T> headroomRows(final BiFunction<HeadroomReplyDecoder.RowsDecoder, FailureDomain, T> reader) {
         final HeadroomReplyDecoder reply = new HeadroomReplyDecoder();
         return listing(row -> reader.apply(row, reply.configured()), after -> {

@@ -92,6 +92,16 @@ public final class MoveQueries {
         return drain(chunks, DrainFillRow::of);
     }
 
+    /**
+     * Returns where the survival rule is the reason why a drain is not known to be feasible.
+     *
+     * @param chunks the chunk ids; empty for the chunks that are REMOVING.
+     * @return one row for each such pool and tier of the set.
+     */
+    public List<DrainSurvivalRow> drainSurvival(final Collection<Integer> chunks) {
+        return drain(chunks, DrainSurvivalRow::of);
+    }
+
     private <T> List<T> drain(
             final Collection<Integer> chunks, final Function<DrainReplyDecoder.RowsDecoder, @Nullable T> reader) {
         return listing(reader, after -> {

@@ -3,6 +3,7 @@ package io.stowage.engine.balance;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.candidate.SurvivableSpace;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.placement.LocalChunks;
 import io.stowage.engine.state.ChunkLoads;
@@ -12,6 +13,7 @@ import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LayoutTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
@@ -47,6 +49,7 @@ public final class BalanceTargets {
     private final DiskTable disks;
     private final ConfigTable config;
     private final ExtentWidthTable widths;
+    private final LayoutTable layouts;
     private final CandidateIndex index;
     private final TopologyOrder order;
     private final PlanInputs inputs;
@@ -90,12 +93,18 @@ public final class BalanceTargets {
     /** Bytes by which a brick, rack or zone may exceed its upper bound. */
     private double overflow;
 
+    /** The topology level of the pool's survival rule, and the most bytes that it allows in one such domain. */
+    private int ruleLevel;
+
+    private double ruleBytes;
+
     public BalanceTargets(final Tables tables, final CandidateIndex index) {
         cluster = tables.cluster;
         final ChunkTable chunks = tables.chunks;
         disks = tables.disks;
         config = tables.config;
         widths = tables.extentWidths;
+        layouts = tables.layouts;
         this.index = index;
         order = index.order();
         inputs = new PlanInputs(tables, index);
@@ -129,6 +138,7 @@ public final class BalanceTargets {
     void recompute() {
         overflow = 0;
         isAnyBoundBroken = false;
+        ruleLevel = SurvivableSpace.NO_RULE;
         collect();
         final long capacity = sum(sharingCapacity, start, end);
         highestLevel = (double) config.value(Setting.HIGH_WATER_PPM, pool) / ChunkLoads.WHOLE_PPM;
@@ -166,8 +176,37 @@ public final class BalanceTargets {
         final double forAll = levelFor(TopologyOrder.NODE, start, end, (double) total, mean, limitLevel);
         final double forStaying =
                 levelFor(TopologyOrder.ZONE, start, end, (double) sum(stayingLoad, start, end), mean, limitLevel);
-        highestLevel = Math.max(usual, Math.max(forAll, forStaying));
+        highestLevel = Math.max(Math.max(usual, levelUnderRule(mean)), Math.max(forAll, forStaying));
         findOverflow();
+    }
+
+    /**
+     * Limits the overflow of each domain of the pool's survival rule, which a drain may not break. Returns the fill
+     * ratio at which all data then fits, or 0 without a rule. Rebuilds are exempt, so lost data may go anywhere.
+     */
+    private double levelUnderRule(final double mean) {
+        ruleLevel = SurvivableSpace.level(config, pool);
+        if (ruleLevel == SurvivableSpace.NO_RULE) {
+            return 0;
+        }
+        ruleBytes = maxBytes[ruleLevel];
+        for (long left = widths.inUse(pool, tier); left != 0; left &= left - 1) {
+            final int width = Long.numberOfTrailingZeros(left);
+            ruleBytes = Math.max(ruleBytes, (double) total / width * Math.max(1, layouts.tolerance(pool, tier, width)));
+        }
+        boolean drains = false;
+        for (int position = start; position < end; position++) {
+            ruleBytes += roles[position] == BalanceRole.LOST ? (double) load(position) : 0;
+            drains |= roles[position] == BalanceRole.LEAVES;
+        }
+        if (!drains) {
+            ruleLevel = SurvivableSpace.NO_RULE;
+            return 0;
+        }
+        overflow = (double) total;
+        final double level = levelFor(TopologyOrder.ZONE, start, end, (double) total, mean, limitLevel);
+        overflow = 0;
+        return level;
     }
 
     /**
@@ -313,10 +352,9 @@ public final class BalanceTargets {
 
     private double bounded(final int at, final int from, final int to, final double amount) {
         final double now = (double) sum(stayingLoad, from, to);
+        final double most = Math.max(maxBytes[at], now) + (at == TopologyOrder.NODE ? 0 : overflow);
         return Math.clamp(
-                amount,
-                Math.min(minBytes[at], now),
-                Math.max(maxBytes[at], now) + (at == TopologyOrder.NODE ? 0 : overflow));
+                amount, Math.min(minBytes[at], now), at == ruleLevel ? Math.min(most, Math.max(ruleBytes, now)) : most);
     }
 
     /**

@@ -31,6 +31,8 @@ import java.util.function.IntPredicate;
  * It is also feasible if each node has space for its own drained segments plus all that can arrive from elsewhere. It
  * is <b>infeasible</b> if too few hosts remain, if they are too small even for the narrowest extents without any
  * rebuild, or if it needs space that rebuilds take first. Otherwise the result is unknown.
+ *
+ * <p>In a pool with a survival rule, the drain must also pass {@link SurvivalDrainBounds}.
  */
 public final class DrainBounds {
     private final ChunkTable chunks;
@@ -41,6 +43,7 @@ public final class DrainBounds {
     private final TopologyOrder order;
     private final BalanceTargets targets;
     private final WidthMix mix;
+    private final SurvivalDrainBounds survival;
 
     // Bytes, indexed by host.
     private final long[] staying;
@@ -68,6 +71,10 @@ public final class DrainBounds {
     private long unresponsiveBytes;
     private long fullestBytes;
     private long missingBytes;
+    private boolean isLimitedByRule;
+
+    /** The bytes on the current host's draining chunks that are responsive, and so are moved rather than rebuilt. */
+    private long movingOffHost;
 
     public DrainBounds(final Tables tables, final CandidateIndex index, final BalanceTargets targets) {
         chunks = tables.chunks;
@@ -80,6 +87,7 @@ public final class DrainBounds {
         staying = new long[chunks.capacity()];
         leaving = new long[chunks.capacity()];
         mix = new WidthMix(tables);
+        survival = new SurvivalDrainBounds(tables, order, targets);
         lost = new long[chunks.capacity()];
         sorted = new long[chunks.capacity()];
         free = new long[chunks.capacity()];
@@ -94,8 +102,29 @@ public final class DrainBounds {
     public Feasibility evaluate(final IntPredicate leaves, final long nowMs) {
         collect(leaves);
         mix.measure(targets, nowMs);
-        final int widest = mix.widest();
         final long maxBytesPerHost = Math.max(fullestBytes, Math.ceilDiv(totalBytes, mix.narrowest()));
+        final boolean staysOnItsNodes = staysOnItsNodes(maxBytesPerHost);
+        final Feasibility byHosts = evaluateHosts(maxBytesPerHost, staysOnItsNodes);
+        final Feasibility byRule = staysOnItsNodes
+                ? Feasibility.YES
+                : survival.evaluate(totalBytes, leavingBytes + lostBytes + unresponsiveBytes, maxBytesPerHost, nowMs);
+        isLimitedByRule = byRule != Feasibility.YES && isWorseByRule(byHosts);
+        if (isLimitedByRule) {
+            missingBytes = Math.max(survival.missingBytes(), byHosts == Feasibility.NO ? missingBytes : 0);
+        }
+        return byHosts == Feasibility.NO || byRule == Feasibility.YES ? byHosts : byRule;
+    }
+
+    /** Returns whether the survival rule, which does not guarantee the drain, needs more than the hosts do. */
+    private boolean isWorseByRule(final Feasibility byHosts) {
+        if (survival.fitsBySums()) {
+            return byHosts != Feasibility.NO && survival.missingBytes() > missingBytes;
+        }
+        return byHosts != Feasibility.NO || survival.unprotectedWidth() != 0 || survival.missingBytes() > missingBytes;
+    }
+
+    private Feasibility evaluateHosts(final long maxBytesPerHost, final boolean staysOnItsNodes) {
+        final int widest = mix.widest();
         missingBytes = leavingBytes;
         for (int host = 0; host < hosts; host++) {
             missingBytes -= Math.min(free[host], maxBytesPerHost - staying[host]);
@@ -104,7 +133,7 @@ public final class DrainBounds {
             missingBytes = Math.max(0, missingBytes);
             return Feasibility.NO;
         }
-        missingBytes = staysOnItsNodes(maxBytesPerHost) ? 0 : missingForGuarantee(widest);
+        missingBytes = staysOnItsNodes ? 0 : missingForGuarantee(widest);
         if (missingBytes == 0) {
             return Feasibility.YES;
         }
@@ -159,7 +188,28 @@ public final class DrainBounds {
         return missingBytes;
     }
 
+    /** Returns whether the pool's survival rule is why the last evaluated drain is not known to be feasible. */
+    public boolean isLimitedByRule() {
+        return isLimitedByRule;
+    }
+
+    /** Returns false if the totals show that the drain cannot keep all data within the pool's survival rule. */
+    public boolean fitsRuleBySums() {
+        return survival.fitsBySums();
+    }
+
+    /** Returns the width of a layout for which too few hosts remain under the survival rule, or 0. */
+    public int unprotectedWidth() {
+        return survival.unprotectedWidth();
+    }
+
+    /** Returns the row of a chunk in the domain that most needs hosts or space. Requires {@link #isLimitedByRule}. */
+    public int lackingChunk() {
+        return targets.chunk(survival.lackingPosition());
+    }
+
     private void collect(final IntPredicate leaves) {
+        survival.clear();
         hosts = hostsLeft = eligibleChunks = 0;
         totalBytes = leavingBytes = lostBytes = arrivingBytes = unresponsiveBytes = fullestBytes = 0;
         final long segmentBytes = segmentBytes();
@@ -169,12 +219,14 @@ public final class DrainBounds {
             staying[hosts] = leaving[hosts] = lost[hosts] = free[hosts] = usable[hosts] = sizes[hosts] = 0;
             final long totalBefore = totalBytes;
             boolean isLeft = false;
+            movingOffHost = 0;
             for (int position = start; position < end; position++) {
                 isLeft |= add(position, leaves, segmentBytes);
             }
             fullestBytes = Math.max(fullestBytes, totalBytes - totalBefore);
             leavingBytes += leaving[hosts];
             hostsLeft += isLeft ? 1 : 0;
+            survival.addHost(start, isLeft, movingOffHost, staying[hosts], free[hosts], usable[hosts], sizes[hosts]);
             hosts++;
         }
     }
@@ -191,6 +243,7 @@ public final class DrainBounds {
         arrivingBytes += loads.arriving(chunk, targets.tier());
         if (leaves.test(chunk)) {
             leaving[hosts] += load;
+            movingOffHost += chunks.health(chunk) < Health.DISCONNECTED.value() ? load : 0;
             return false;
         }
         if (targets.role(position) == BalanceRole.LOST) {

@@ -66,6 +66,7 @@ public final class HeadroomMeasure {
     private long freeForNewBytes;
     private long newBytes;
     private long keptBytes;
+    private long survivalStrandedBytes;
     private long fillableBytes;
     private long missingBytes;
 
@@ -154,7 +155,9 @@ public final class HeadroomMeasure {
         missingBytes = Math.max(0, heldBytes - fitting(pool));
         findWorst(pool);
         final int width = placeableWidth(pool, tier);
-        final long unstranded = width == 0 ? 0 : unstrandedBytes(pool, tier, width);
+        final long byHosts = width == 0 ? 0 : unstrandedBytes(pool, tier, width);
+        final long byRule = byHosts > 0 && survivable.applies(pool) ? survivable.bytes(pool, tier) : byHosts;
+        final long unstranded = Math.clamp(byRule, 0, byHosts);
         final long left = width == 0 ? 0 : Math.clamp(left(pool, tier, width), 0, unstranded);
         newBytes = isLegacy || left >= Math.min(width, DEFAULT_WIDTH) * config.value(Setting.EXTENT_BYTES) ? left : 0;
         // If the headroom takes nothing, a remainder that is too small for an extent is not kept for a rebuild.
@@ -162,8 +165,18 @@ public final class HeadroomMeasure {
         if (!isLegacy && newBytes > 0) {
             excludeFragments(pool, tier, width);
         }
+        survivalStrandedBytes =
+                byRule == SurvivableSpace.NO_LAYOUT || byRule >= byHosts ? 0 : strandedByRule(pool, tier, width);
         freeSpace.measure(pool, tier, RebuildHeadroom.nodesApart(config), config.value(Setting.EXTENT_BYTES));
         freeSpace.findStranded(Math.max(2, widest));
+    }
+
+    /** Returns how much more new data would fit without the survival rule. Less than one extent is a rounding error. */
+    private long strandedByRule(final int pool, final int tier, final int width) {
+        final long whole = wholeExtentSpace.find(
+                pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
+        final long bytes = Math.min(whole, left(pool, tier, width)) - newBytes;
+        return bytes < width * config.value(Setting.EXTENT_BYTES) ? 0 : bytes;
     }
 
     /**
@@ -238,10 +251,7 @@ public final class HeadroomMeasure {
     private long unstrandedBytes(final int pool, final int tier, final int width) {
         final long bytes =
                 usableFreeSpace.find(pool, tier, RebuildHeadroom.Level.NONE, RebuildHeadroom.nodesApart(config), width);
-        if (bytes < freeForNewBytes && bytes < width * config.value(Setting.EXTENT_BYTES)) {
-            return 0;
-        }
-        return survivable.applies(pool) ? Math.clamp(survivable.bytes(pool, tier), 0, bytes) : bytes;
+        return bytes < freeForNewBytes && bytes < width * config.value(Setting.EXTENT_BYTES) ? 0 : bytes;
     }
 
     private long freeInAnyState(final int chunk, final int tier) {
@@ -453,6 +463,16 @@ public final class HeadroomMeasure {
     /** Returns the row of the chunk at a topology position. */
     public int chunkAt(final int position) {
         return order.chunk(position);
+    }
+
+    /** {@return the free bytes that only the survival rule keeps from new data; 0 if it refuses every layout anyway} */
+    public long survivalStrandedBytes() {
+        return survivalStrandedBytes;
+    }
+
+    /** Returns the new data that the rebuild headroom alone would allow. The pool and tier must be those last measured. */
+    public long rebuildAllowanceBytes(final int pool, final int tier) {
+        return Math.clamp(left(pool, tier, Math.max(1, placeableWidth(pool, tier))), 0, capacityBytes);
     }
 
     /** {@return the otherwise usable free bytes that new data must leave for rebuilds} */

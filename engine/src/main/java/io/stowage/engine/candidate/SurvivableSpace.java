@@ -19,7 +19,7 @@ public final class SurvivableSpace {
     public static final int NO_RULE = -1;
 
     /** The result of {@link #bytes} if the pool's topology cannot protect any layout in use. */
-    static final long NO_LAYOUT = -1;
+    public static final long NO_LAYOUT = -1;
 
     /** The result of {@link FreeBytes#of} for a chunk that is to be left out. */
     static final long LEFT_OUT = -1;
@@ -36,12 +36,12 @@ public final class SurvivableSpace {
 
     /** Supplies the free space of a chunk, whatever its state. */
     @FunctionalInterface
-    interface FreeBytes {
+    public interface FreeBytes {
         /** Returns the bytes available to new data, or {@link #LEFT_OUT}. */
         long of(int chunk, int tier);
     }
 
-    SurvivableSpace(final Tables tables, final TopologyOrder order, final FreeBytes freeBytes) {
+    public SurvivableSpace(final Tables tables, final TopologyOrder order, final FreeBytes freeBytes) {
         config = tables.config;
         chunks = tables.chunks;
         widths = tables.extentWidths;
@@ -57,7 +57,7 @@ public final class SurvivableSpace {
     }
 
     /** Returns whether a pool has the rule. The other methods require that. */
-    boolean applies(final int pool) {
+    public boolean applies(final int pool) {
         return level(config, pool) != NO_RULE;
     }
 
@@ -65,7 +65,7 @@ public final class SurvivableSpace {
      * Returns the bytes that fit with the most demanding layout in use, or {@link #NO_LAYOUT}. Layouts that the topology
      * cannot protect are left out. A tier without data is measured for three replicas or, failing that, two.
      */
-    long bytes(final int pool, final int tier) {
+    public long bytes(final int pool, final int tier) {
         final long inUse = widths.inUse(pool, tier);
         if (inUse == 0) {
             final long ofThree = bytes(pool, tier, DEFAULT_REPLICAS, DEFAULT_REPLICAS - 1);

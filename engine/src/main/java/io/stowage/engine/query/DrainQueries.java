@@ -8,6 +8,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.RemovalQueryDecoder;
 import io.stowage.codecs.RemovalReplyEncoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.balance.BalanceTargets;
 import io.stowage.engine.balance.DrainBounds;
@@ -26,6 +27,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfTier;
 import io.stowage.engine.state.PoolTable;
@@ -53,6 +55,7 @@ final class DrainQueries {
     private final ConfigTable config;
     private final PlanTable plan;
     private final PoolTable pools;
+    private final NodeTable nodes;
     private final ChunkTable chunks;
     private final ChunkSpaceTable space;
     private final ChunkLoads loads;
@@ -87,6 +90,7 @@ final class DrainQueries {
         config = tables.config;
         plan = tables.plan;
         pools = tables.pools;
+        nodes = tables.nodes;
         chunks = tables.chunks;
         space = tables.chunkSpace;
         loads = tables.loads;
@@ -140,6 +144,7 @@ final class DrainQueries {
                 encodeProgress(rows.next(), pool, tier, query.timestampMs() - cluster.pausedMs());
                 reported.sum(pool, tier, query.timestampMs());
                 encodeAfterwards(rows, pool, tier);
+                encodeRule(rows, pool);
                 left--;
             }
         }
@@ -256,7 +261,7 @@ final class DrainQueries {
         }
         final boolean losesDomains = losesDomainsAt(TopologyOrder.ZONE) || losesDomainsAt(TopologyOrder.RACK);
         final long spreadMissingBytes = (losesDomains || !isFeasible(leavingBytes)) ? 0 : spreadMissingBytes();
-        row.fitsBySums(fitsBySums() ? BooleanType.TRUE : BooleanType.FALSE)
+        row.fitsBySums(fitsBySums() && bounds.fitsRuleBySums() ? BooleanType.TRUE : BooleanType.FALSE)
                 .missingBytes(missingBytes)
                 .roomAfterBytes(Math.max(0, headroom.freeBytes() - leavingBytes))
                 .pool(pools.id(pool))
@@ -273,6 +278,15 @@ final class DrainQueries {
                 .tier(Tier.get((short) tier))
                 .lessSpread(losesDomains || spreadMissingBytes > 0 ? BooleanType.TRUE : BooleanType.FALSE)
                 .spreadMissingBytes(spreadMissingBytes);
+    }
+
+    private void encodeRule(final DrainReplyEncoder.RowsEncoder row, final int pool) {
+        row.survivalRule(SurvivalRule.NONE).lackingDomainNode(0).unprotectedWidth((short) 0);
+        if (bounds.isLimitedByRule()) {
+            row.survivalRule(SurvivalRule.get((short) config.value(Setting.SURVIVE_LOSS_OF, pool)))
+                    .lackingDomainNode(nodes.id(chunks.node(bounds.lackingChunk())))
+                    .unprotectedWidth((short) bounds.unprotectedWidth());
+        }
     }
 
     /**

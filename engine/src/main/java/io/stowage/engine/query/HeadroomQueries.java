@@ -50,11 +50,18 @@ final class HeadroomQueries {
     private final IntPredicate isListed;
     private final SpreadSums reported;
     private final ThinTotals thin;
+    private final SurvivalTotals survival;
     private final Page page = new Page();
     private final HeadroomQueryDecoder query = new HeadroomQueryDecoder();
     private final HeadroomReplyEncoder reply = new HeadroomReplyEncoder();
 
-    HeadroomQueries(final Tables tables, final Replies replies, final HeadroomMeasure headroom, final ThinTotals thin) {
+    HeadroomQueries(
+            final Tables tables,
+            final Replies replies,
+            final HeadroomMeasure headroom,
+            final ThinTotals thin,
+            final SurvivalTotals survival) {
+        this.survival = survival;
         cluster = tables.cluster;
         config = tables.config;
         pools = tables.pools;
@@ -75,8 +82,7 @@ final class HeadroomQueries {
         final int rowCount = findCapacity();
         final boolean isRefused =
                 cluster.isLicenceExpired(command.timestampMs()) && !CommandContext.isTrue(query.ignoreLicence());
-        page.select(
-                query.after(), query.pageSize(), HeadroomReplyEncoder.RowsEncoder.sbeBlockLength(), rowCount, isListed);
+        page.select(query.after(), query.pageSize(), longestEntry(rowCount), rowCount, isListed);
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
         reply.next(page.next()).configured(FailureDomain.get((short) config.value(Setting.REBUILD_HEADROOM)));
@@ -91,7 +97,36 @@ final class HeadroomQueries {
                 left--;
             }
         }
+        encodeLayouts(page.next() == 0 ? rowCount : page.next());
         replies.send(command, reply.encodedLength());
+    }
+
+    /** Returns the most bytes that a row takes together with its layouts. */
+    private int longestEntry(final int rowCount) {
+        int layouts = 0;
+        for (int row = 0; row < rowCount; row++) {
+            layouts = Math.max(layouts, layoutCount(row));
+        }
+        return HeadroomReplyEncoder.RowsEncoder.sbeBlockLength()
+                + layouts * HeadroomReplyEncoder.LayoutsEncoder.sbeBlockLength();
+    }
+
+    private int layoutCount(final int row) {
+        return hasCapacity[row] ? survival.layoutCount(row / SpaceClass.TIERS, row % SpaceClass.TIERS) : 0;
+    }
+
+    /** Writes the layouts of the page's rows, which end before {@code end}. */
+    private void encodeLayouts(final int end) {
+        int count = 0;
+        for (int row = page.first(); row < end; row++) {
+            count += layoutCount(row);
+        }
+        final HeadroomReplyEncoder.LayoutsEncoder layouts = reply.layoutsCount(count);
+        for (int row = page.first(); row < end; row++) {
+            if (hasCapacity[row]) {
+                survival.encodeLayouts(layouts, row / SpaceClass.TIERS, row % SpaceClass.TIERS);
+            }
+        }
     }
 
     /**
@@ -136,7 +171,7 @@ final class HeadroomQueries {
                 .kept(headroom.keptBytes() == 0 ? FailureDomain.NONE : domain)
                 .extentsOfTwo(headroom.extents(pool, tier, 2))
                 .extentsOfThree(headroom.extents(pool, tier, 3))
-                .strandedBytes(stranded.strandedBytes())
+                .strandedBytes(stranded.strandedBytes() + headroom.survivalStrandedBytes())
                 .strandedThere(stranded.strandedOnNodeBytes())
                 .missingBytes(stranded.missingBytes())
                 .strandedNode(
@@ -151,6 +186,7 @@ final class HeadroomQueries {
                 .widest((short) headroom.widest())
                 .widths(widths.inUse(pool, tier));
         thin.encode(row, pool, tier, headroom);
+        survival.encode(row, pool, tier, headroom);
         row.poolConfigured(FailureDomain.get((short) config.value(Setting.REBUILD_HEADROOM, pool)));
         pools.copyName(
                 pool,

@@ -82,7 +82,12 @@ public final class QueryDispatcher {
         extentManagerQueries = new ExtentManagerQueries(tables, replies);
         final HeadroomMeasure headroom = new HeadroomMeasure(tables, candidates);
         final BalanceTargets targets = new BalanceTargets(tables, candidates);
-        headroomQueries = new HeadroomQueries(tables, replies, headroom, new ThinTotals(tables, candidates.order()));
+        headroomQueries = new HeadroomQueries(
+                tables,
+                replies,
+                headroom,
+                new ThinTotals(tables, candidates.order()),
+                new SurvivalTotals(tables, candidates.order()));
         balanceQueries = new BalanceQueries(tables, replies, candidates, targets);
         drainQueries = new DrainQueries(tables, replies, candidates, headroom, targets);
         spreadQueries = new SpreadQueries(tables, replies, candidates);

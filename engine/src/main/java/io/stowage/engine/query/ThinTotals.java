@@ -5,6 +5,7 @@ import io.stowage.codecs.ThinLimit;
 import io.stowage.engine.candidate.FittingExtents;
 import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.candidate.RebuildHeadroom;
+import io.stowage.engine.candidate.SurvivableSpace;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
@@ -19,6 +20,8 @@ import java.util.Arrays;
 
 /** Computes how much more thin data fits into a pool's tier, with the limits of {@code SpaceLimits}, and which of them restricts it most. */
 final class ThinTotals {
+    private static final long NO_LIMIT = -1;
+
     /** The totals of a tier's eligible chunks under one limit. */
     private final class Bound {
         /** By host, which is a node or chunk, depending on {@code MIN_SPREAD}. */
@@ -53,6 +56,9 @@ final class ThinTotals {
     private final Bound thick;
     private final Bound watermark;
     private final Bound oversubscription;
+    /** Measures under the pool's survival rule, with the limits of {@link #watermarkPpm} and {@link #nominalPpm}. */
+    private final SurvivableSpace survivable;
+
     /** By host: the segments that fit under both thin limits. */
     private final long[] thinSegments;
     /** By the first topology position of a host: its index, or NONE if it has no eligible chunk. */
@@ -61,6 +67,8 @@ final class ThinTotals {
     private int hosts;
     private int width;
     private long segmentBytes;
+    private long watermarkPpm;
+    private long nominalPpm;
 
     ThinTotals(final Tables tables, final TopologyOrder order) {
         config = tables.config;
@@ -73,6 +81,7 @@ final class ThinTotals {
         oversubscription = new Bound();
         thinSegments = new long[chunks.capacity()];
         hostAt = new int[chunks.capacity()];
+        survivable = new SurvivableSpace(tables, order, this::freeUnderLimits);
     }
 
     /** Writes the thin fields of the pool tier that {@code headroom} has just measured. */
@@ -92,12 +101,18 @@ final class ThinTotals {
         clear(pool);
         sum(pool, tier);
         width = Math.min(Math.max(1, headroom.widest()), hosts);
-        final long newBytes = fittingBytes(thinSegments);
+        final long newBytes =
+                Math.min(fittingBytes(thinSegments), survivableBytes(pool, tier, watermark.ppm, oversubscription.ppm));
         if (newBytes >= Math.min(headroom.newBytes(), fittingBytes(thick.freeSegments))) {
             return;
         }
         final boolean isByNominalSize = watermark.ppm == thick.ppm
-                || fittingBytes(oversubscription.freeSegments) < fittingBytes(watermark.freeSegments);
+                || Math.min(
+                                fittingBytes(oversubscription.freeSegments),
+                                survivableBytes(pool, tier, NO_LIMIT, oversubscription.ppm))
+                        < Math.min(
+                                fittingBytes(watermark.freeSegments),
+                                survivableBytes(pool, tier, watermark.ppm, NO_LIMIT));
         final Bound bound = isByNominalSize ? oversubscription : watermark;
         row.thinLimit(isByNominalSize ? ThinLimit.OVERSUBSCRIPTION : ThinLimit.WATERMARK)
                 .thinLimitPpm(bound.ppm)
@@ -105,6 +120,24 @@ final class ThinTotals {
                 .thinUsableBytes(
                         newBytes == 0 ? Math.min(bound.usedBytes, bound.allowedBytes) : bound.usedBytes + newBytes)
                 .thinNewBytes(newBytes);
+    }
+
+    /** Returns the raw bytes that the pool's survival rule allows under the given limits; unbounded without a rule. */
+    private long survivableBytes(final int pool, final int tier, final long allocatedPpm, final long provisionedPpm) {
+        watermarkPpm = allocatedPpm;
+        nominalPpm = provisionedPpm;
+        return survivable.applies(pool) ? Math.max(0, survivable.bytes(pool, tier)) : Long.MAX_VALUE;
+    }
+
+    private long freeUnderLimits(final int chunk, final int tier) {
+        final long capacity = space.capacity(chunk, tier);
+        return Math.min(
+                freeUnder(watermarkPpm, capacity, space.allocated(chunk, tier)),
+                freeUnder(nominalPpm, capacity, limits.nominal(chunk, tier)));
+    }
+
+    private static long freeUnder(final long ppm, final long capacity, final long used) {
+        return ppm == NO_LIMIT ? Long.MAX_VALUE : Math.max(0, ConfigTable.share(capacity, ppm) - used);
     }
 
     private boolean holdsThinData(final int pool, final int tier) {

@@ -73,6 +73,21 @@ public final class ExtentWidths {
     }
 
     /**
+     * Makes a layout count as in use in a pool's tier for good, without a grant. No log entry does this, so it is only
+     * for an engine that plans.
+     */
+    public void assume(final int pool, final int tier, final int width, final int dataSegments) {
+        layouts.granted(pool, tier, width, dataSegments, false);
+        if ((widths.inUse(pool, tier) & 1L << width) == 0) {
+            final int found = widths.find(0, pool, tier);
+            final int row = found == RowTable.NONE ? widths.create(0, pool, tier) : found;
+            if (row != RowTable.NONE) {
+                widths.granted(row, widths.newest(row) | 1L << width, widths.before(row), Long.MAX_VALUE);
+            }
+        }
+    }
+
+    /**
      * Flags a pool's tier as having segments in the report being applied, so that {@link #reported} keeps the extent
      * manager's widths (segments per extent) there.
      */

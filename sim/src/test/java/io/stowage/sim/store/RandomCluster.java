@@ -9,6 +9,7 @@ import io.stowage.client.keeper.ExtentKind;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.sim.store.MoveOracle.Site;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,11 +49,31 @@ final class RandomCluster implements AutoCloseable {
     private final boolean isThin;
     private int nodes;
 
+    /** When the cluster gets a survival rule. */
+    private enum Rule {
+        NONE,
+        FROM_THE_START,
+        AFTER_FILLING
+    }
+
     /**
      * Creates and fills a cluster. If it is thin, each disk's measured fill has a random error of up to two percentage
      * points, which changes every period.
      */
     RandomCluster(final Random random, final boolean isThin) {
+        this(random, isThin, Rule.NONE);
+    }
+
+    /**
+     * Creates a cluster of two to four racks or zones, whose data must survive the loss of one.
+     *
+     * @param isFilledFirst whether the rule is set only after the data has been written.
+     */
+    static RandomCluster withSurvivalRule(final Random random, final boolean isFilledFirst) {
+        return new RandomCluster(random, false, isFilledFirst ? Rule.AFTER_FILLING : Rule.FROM_THE_START);
+    }
+
+    private RandomCluster(final Random random, final boolean isThin, final Rule rule) {
         this.random = random;
         this.isThin = isThin;
         store = new Store(0, random);
@@ -60,9 +81,9 @@ final class RandomCluster implements AutoCloseable {
         store.configure(ConfigKey.TOPOLOGY_STABLE_MS, PERIOD_MS);
         store.configure(ConfigKey.RECOVER_DELAY_MS, 2 * PERIOD_MS);
         store.thinBytesPerSegment = isThin ? Store.MIB * 3 / 4 : 0;
-        domains = 1 + random.nextInt(3);
+        domains = (rule == Rule.NONE ? 1 : 2) + random.nextInt(3);
         areZones = random.nextBoolean();
-        for (int i = 3 + random.nextInt(10); i > 0; i--) {
+        for (int i = (rule == Rule.NONE ? 3 : 5) + random.nextInt(10); i > 0; i--) {
             addNode();
         }
         final int spaceClass = isThin ? Store.THIN : Store.THICK;
@@ -73,11 +94,35 @@ final class RandomCluster implements AutoCloseable {
                         ExtentKind.erasureCode(spaceClass, Store.MIB, 2, 2),
                         ExtentKind.erasureCode(spaceClass, Store.MIB, 4, 2))
                 .filter(kind -> kind.segments() <= nodes)
+                .filter(kind -> rule != Rule.FROM_THE_START || canProtect(kind) || kind.segments() == 2)
                 .toList();
         kinds = random.ints(1 + random.nextInt(3), 0, possible.size())
                 .mapToObj(possible::get)
                 .toList();
+        if (rule == Rule.FROM_THE_START) {
+            requireSurvival();
+        }
         fill(20 + random.nextInt(76));
+        if (rule == Rule.AFTER_FILLING) {
+            requireSurvival();
+        }
+    }
+
+    private void requireSurvival() {
+        store.configure(ConfigKey.SURVIVE_LOSS_OF, (areZones ? SurvivalRule.ZONE : SurvivalRule.RACK).value());
+    }
+
+    private boolean canProtect(final ExtentKind kind) {
+        final int tolerance = kind.segments() - kind.needed();
+        return IntStream.range(0, domains)
+                        .mapToLong(domain -> sites.stream()
+                                .filter(site -> site.domain() == domain)
+                                .map(Site::node)
+                                .distinct()
+                                .limit(tolerance)
+                                .count())
+                        .sum()
+                >= kind.segments();
     }
 
     void addNode() {
