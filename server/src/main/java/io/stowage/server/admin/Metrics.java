@@ -101,7 +101,7 @@ public final class Metrics {
             cluster("stowage_pool_kept_bytes", "free space reserved as rebuild headroom", "pool", "tier");
     static final Metric POOL_STRANDED = cluster(
             "stowage_pool_stranded_bytes",
-            "free space that is unusable because other nodes lack matching space",
+            "free space that is unusable because other nodes or failure domains lack matching space",
             "pool",
             "tier");
     static final Metric POOL_LOSABLE = cluster(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +37,18 @@ public final class Blockers {
     /** The IDs of the pools of the draining chunks. */
     private final List<Integer> pools;
 
+    /** Describes the obstacle to a move off the chunk with the given ID that the survival rule has refused. */
+    private final IntFunction<String> ruleObstacle;
+
     Blockers(
             final List<MoverRow> movers,
             final List<RecoveryRow> recovery,
             final List<ObstacleRow> obstacles,
             final List<TroubleRow> faults,
             final SettingText settings,
-            final List<Integer> pools) {
+            final List<Integer> pools,
+            final IntFunction<String> ruleObstacle) {
+        this.ruleObstacle = ruleObstacle;
         this.movers = movers.stream().collect(Collectors.toMap(MoverRow::em, row -> row));
         this.recovery = recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
         this.obstacles = obstacles.stream().collect(Collectors.toMap(ObstacleRow::em, row -> row));
@@ -62,7 +68,18 @@ public final class Blockers {
                 state.obstacles(),
                 state.troubles(),
                 SettingText.of(state),
-                pools);
+                pools,
+                chunk -> ruleObstacle(SurvivalSpace.of(state), Fleet.of(state), chunk));
+    }
+
+    /** The rule lets a segment move within its own failure domain, so a refusal means that this domain has no destination. */
+    static String ruleObstacle(final SurvivalSpace survival, final Fleet fleet, final int chunk) {
+        return survival.ruled().stream()
+                .filter(row -> row.pool() == fleet.poolOf(chunk))
+                .findFirst()
+                .map(row -> "finds no destination in " + RuleText.domain(row.rule(), fleet, fleet.nodeOf(chunk))
+                        + ", and " + RuleText.setting(row.rule()) + " allows none elsewhere")
+                .orElse("finds no destination that SURVIVE_LOSS_OF allows");
     }
 
     /** Returns how long an extent manager has been unresponsive, or 0 if it is responsive. */
@@ -80,6 +97,7 @@ public final class Blockers {
     public Optional<Blocker> find(final int em, final boolean hasSegments) {
         final ObstacleRow obstacle = obstacles.get(em);
         final RecoveryRow work = recovery.get(em);
+        final MoverRow mover = movers.get(em);
         final ResultCode refusal = work != null && work.repositions() > 0 ? ResultCode.OK : refusal(em);
         final Blocker blocker;
         if (unresponsiveMs(em) > 0) {
@@ -95,6 +113,8 @@ public final class Blockers {
             blocker = new Blocker(em, Cause.COPIES_FAILING, "has copies that keep failing");
         } else if (refusal == ResultCode.NO_SOURCE) {
             blocker = new Blocker(em, Cause.NO_SOURCE, "finds no source");
+        } else if (refusal != ResultCode.OK && mover != null && mover.refusedReason() == Reason.SURVIVAL_DOMAIN_FULL) {
+            blocker = new Blocker(em, Cause.SURVIVAL_RULE, ruleObstacle.apply(mover.refusedChunk()));
         } else if (refusal == ResultCode.NO_DOMAIN && awaitsSpread(em)) {
             blocker = new Blocker(em, Cause.SPREAD_AWAITED, "waits to keep the spread");
         } else if (refusal == ResultCode.NO_DOMAIN) {

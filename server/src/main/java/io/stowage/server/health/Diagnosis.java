@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** The health findings of a cluster, most severe first. All checks of an {@link Observation} start here. */
 public record Diagnosis(List<Finding> findings) {
     /** The share of its usable space at which a pool is nearly full, and there is still time to add chunks. */
-    private static final double NEARLY_FULL = 0.85;
+    static final double NEARLY_FULL = 0.85;
 
     /**
      * The share of its usable space at which a pool is full. Some chunks are full by then, and wide extents cannot be
@@ -75,6 +76,7 @@ public record Diagnosis(List<Finding> findings) {
             MinSpread.addFinding(findings, seen);
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);
+            UnprotectedFindings.add(findings, seen);
             addSpace(findings, seen);
             BalanceFindings.add(findings, seen);
             TierFindings.add(findings, seen.tiers(), seen.settings());
@@ -302,9 +304,15 @@ public record Diagnosis(List<Finding> findings) {
          * Returns a copy whose remedy estimates the capacity to add, or the data to delete, to get below 85 % of the
          * usable space; {@code otherwise} is appended as a further option. Assumes that usable space is proportional to
          * capacity. Returns this object if nothing is usable.
+         *
+         * @param addition turns the estimated capacity into the words for it.
          */
         PoolIssue withRemedy(
-                final long usedBytes, final long usableBytes, final long capacityBytes, final String otherwise) {
+                final long usedBytes,
+                final long usableBytes,
+                final long capacityBytes,
+                final LongFunction<String> addition,
+                final String otherwise) {
             if (usableBytes == 0) {
                 return this;
             }
@@ -312,8 +320,7 @@ public record Diagnosis(List<Finding> findings) {
             return new PoolIssue(
                     pool,
                     brief,
-                    "about " + Figures.bytes((long) (capacityBytes * (usedBytes / allowed - 1)))
-                            + " more disk capacity, or "
+                    addition.apply((long) (capacityBytes * (usedBytes / allowed - 1))) + ", or "
                             + Figures.bytes((long) (usedBytes - allowed)) + " less data, including replicas"
                             + otherwise);
         }
@@ -323,7 +330,7 @@ public record Diagnosis(List<Finding> findings) {
         final List<PoolIssue> full = new ArrayList<>();
         final List<PoolIssue> nearlyFull = new ArrayList<>();
         final List<PoolIssue> exposed = new ArrayList<>();
-        final boolean isMore = seen.hasUnreachableChunks();
+
         int unavailable = 0;
         for (final HeadroomRow row : seen.headroom()) {
             if (row.chunks() == 0) {
@@ -333,6 +340,12 @@ public record Diagnosis(List<Finding> findings) {
             final double share = fill.share();
             final long capacity = fill.rawBytes() - fill.lostBytes();
             final @Nullable ThinSpace thin = seen.thinSpace(row).orElse(null);
+            final SurvivalSpace survival = seen.survivalSpace();
+            if (survival.protectsNothing(row)) {
+                // SURVIVAL_IMPOSSIBLE says why nothing fits. More free space would not help.
+                addExposed(exposed, row, seen);
+                continue;
+            }
             if (share >= FULL && fill.isMostlyUnavailable()) {
                 unavailable++;
                 full.add(PoolIssue.of(
@@ -348,6 +361,7 @@ public record Diagnosis(List<Finding> findings) {
                                         thin.usedBytes(),
                                         thin.usableBytes(),
                                         capacity,
+                                        bytes -> survival.thinAddition(row, seen.fleet(), bytes),
                                         ", or a higher " + thin.limit()));
             } else if (share >= NEARLY_FULL) {
                 (share >= FULL ? full : nearlyFull)
@@ -358,18 +372,16 @@ public record Diagnosis(List<Finding> findings) {
                                                         ? "no"
                                                         : "only " + Figures.bytes(row.newBytes()) + " of")
                                                 + " new data",
-                                        fill.text()
-                                                + (row.newBytes() + row.keptBytes() == 0
-                                                        ? "; " + noSpaceText(seen)
-                                                        : ""))
-                                .withRemedy(fill.usedBytes(), fill.usableBytes(), capacity, ""));
+                                        fill.text() + whyFull(row, seen))
+                                .withRemedy(
+                                        fill.usedBytes(),
+                                        fill.usableBytes(),
+                                        capacity,
+                                        bytes -> survival.addition(row, seen.fleet(), bytes, (long)
+                                                (fill.usedBytes() * (1 / NEARLY_FULL - 1))),
+                                        ""));
             }
-            final @Nullable WorstLoss loss = seen.worstLoss(row);
-            if (loss == null && !PoolFreeSpace.canRebuildChunk(row)) {
-                exposed.add(PoolIssue.of(row, "could not rebuild a lost chunk", "not even one chunk could be rebuilt"));
-            } else if (loss != null && loss.needsWarning()) {
-                exposed.add(PoolIssue.of(row, "could not rebuild all that may be lost", loss.text(isMore)));
-            }
+            addExposed(exposed, row, seen);
         }
         addFragmented(full, nearlyFull, seen);
         addPools(findings, HealthCode.POOL_FULL, full, "are full");
@@ -384,6 +396,25 @@ public record Diagnosis(List<Finding> findings) {
         addPools(findings, HealthCode.REBUILD_IMPOSSIBLE, exposed, "could not rebuild all that may be lost");
     }
 
+    /** Returns what limits a nearly full pool tier beyond its totals, as clauses that each begin with a semicolon. */
+    private static String whyFull(final HeadroomRow row, final Observation seen) {
+        final List<String> limits = seen.ruleLimits(row);
+        if (!limits.isEmpty()) {
+            return "; " + String.join("; ", limits);
+        }
+        return row.newBytes() + row.keptBytes() == 0 ? "; " + noSpaceText(seen) : "";
+    }
+
+    private static void addExposed(final List<PoolIssue> exposed, final HeadroomRow row, final Observation seen) {
+        final @Nullable WorstLoss loss = seen.worstLoss(row);
+        if (loss == null && !PoolFreeSpace.canRebuildChunk(row)) {
+            exposed.add(PoolIssue.of(row, "could not rebuild a lost chunk", "not even one chunk could be rebuilt"));
+        } else if (loss != null && loss.needsWarning()) {
+            exposed.add(PoolIssue.of(
+                    row, "could not rebuild all that may be lost", loss.text(seen.hasUnreachableChunks())));
+        }
+    }
+
     /**
      * Adds to {@code full}, and removes from {@code nearlyFull}, each pool tier in which too few nodes have space for
      * an extent, whatever its total free space. Skips pools with chunks that are too small, which have their own
@@ -392,7 +423,10 @@ public record Diagnosis(List<Finding> findings) {
     private static void addFragmented(
             final List<PoolIssue> full, final List<PoolIssue> nearlyFull, final Observation seen) {
         for (final HeadroomRow row : seen.headroom()) {
-            if (row.chunks() == 0 || !seen.takesNoExtent(row) || IdleFindings.hasTooSmall(seen, row.pool())) {
+            if (row.chunks() == 0
+                    || !seen.takesNoExtent(row)
+                    || IdleFindings.hasTooSmall(seen, row.pool())
+                    || seen.survivalSpace().protectsNothing(row)) {
                 continue;
             }
             final PoolIssue pool = PoolIssue.of(row, "takes no new data", noSpaceText(seen));

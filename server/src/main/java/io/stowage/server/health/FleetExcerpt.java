@@ -6,6 +6,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.SelectedQueries;
+import io.stowage.client.blocking.SurvivalSpaceRow;
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.Selection;
@@ -46,6 +47,7 @@ final class FleetExcerpt {
         }
         faults.forEach(fault -> excerpt.addChunk(chunkOf(fault)));
         excerpt.addWorstLosses();
+        excerpt.addRuledPools();
         excerpt.addMissingNodes();
         return new Fleet(List.copyOf(excerpt.chunks.values()), List.copyOf(excerpt.nodes.values()), state.pools());
     }
@@ -78,11 +80,25 @@ final class FleetExcerpt {
         }
     }
 
-    /** Adds the nodes with stranded space, and those of chunks that are healthy or have recovered since they were listed. */
+    /** Adds the pools for which a finding says which failure domains lack nodes or space under the survival rule. */
+    private void addRuledPools() {
+        final SurvivalSpace survival = SurvivalSpace.of(state);
+        for (final HeadroomRow tier : state.headroom()) {
+            final boolean mayBeNearlyFull =
+                    tier.allocatedBytes() >= Diagnosis.NEARLY_FULL * (tier.allocatedBytes() + tier.newBytes());
+            survival.of(tier.pool(), tier.tier())
+                    .filter(row -> UnprotectedFindings.applies(row) || (survival.limitsDomains(row) && mayBeNearlyFull))
+                    .ifPresent(row -> addChunks(state.selected(Selection.POOL, row.pool())));
+        }
+    }
+
+    /** Adds the nodes with stranded space or in a full domain, and those of chunks that are healthy or have recovered since they were listed. */
     private void addMissingNodes() {
-        final List<Integer> missing = Stream.concat(
+        final List<Integer> missing = Stream.of(
                         chunks.values().stream().map(ChunkRow::node),
-                        state.usableRoom().stream().map(UsableRoomRow::strandedNode))
+                        state.usableRoom().stream().map(UsableRoomRow::strandedNode),
+                        state.survivalSpace().stream().map(SurvivalSpaceRow::fullDomainNode))
+                .flatMap(ids -> ids)
                 .filter(node -> node != 0 && !nodes.containsKey(node))
                 .distinct()
                 .toList();

@@ -352,6 +352,11 @@ public enum HealthCode {
             "A tier of a pool is 95 % full, measured against its usable space or, if it holds thin data, its thin limits. New data is refused, or will be soon.",
             "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows the effect of more disks. New nodes are fully usable only once 'stowage rebalance status' shows the pool as even",
             Level.ERROR),
+    SURVIVAL_IMPOSSIBLE(
+            "A pool has too few failure domains or nodes for its [survival rule](../concepts/placement.md#required-survival), or holds extents without redundancy. New extents of these layouts are refused, whatever the free space. Error: that applies to every layout in use.",
+            "add the nodes or failure domains that are missing, or correct their locations with 'stowage node move'; otherwise use a layout that the pool can protect, or relax the rule with 'stowage config set SURVIVE_LOSS_OF'",
+            Level.WARN,
+            Level.ERROR),
     BALANCE_STUCK(
             "The chunks of a pool are unevenly full, and balance has moved nothing for minutes or cannot run. Not raised while it is paused, outside its window, or waiting for rebuilds, spread repair or a stable topology.",
             "'stowage rebalance status' shows the cause and the fix; 'stowage rebalance pause' if the imbalance is acceptable",

@@ -55,7 +55,8 @@ final class LeavingFindings {
                         .stream()
                         .map(ChunkRow::pool)
                         .distinct()
-                        .toList());
+                        .toList(),
+                chunk -> Blockers.ruleObstacle(seen.survivalSpace(), seen.fleet(), chunk));
         isAllCounted = seen.emsThatOweReports().isEmpty()
                 && seen.faults().stream().noneMatch(fault -> fault.kind() == TroubleKind.REPORT_REFUSED);
     }

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings that apply to each pool.
  * @param usable how many more extents fit into each pool tier, ignoring licence expiry.
  * @param thin the pool tiers that accept less thin data than thick.
+ * @param survivalSpace how the survival rule limits each pool tier.
  * @param moves the progress of balancing and drains.
  * @param safety the failures that the data survives.
  * @param tiers each pool's tiers and their modes.
@@ -74,6 +75,7 @@ public record Observation(
         SettingText settings,
         List<UsableRoomRow> usable,
         List<ThinSpace> thin,
+        SurvivalSpace survivalSpace,
         Moves moves,
         DataSafety safety,
         List<TierState> tiers,
@@ -135,6 +137,7 @@ public record Observation(
                 SettingText.of(state),
                 state.usableRoom(),
                 ThinSpace.of(state, headroom, losses, config),
+                SurvivalSpace.of(state),
                 moves,
                 safety,
                 TierState.of(state, safety),
@@ -218,6 +221,11 @@ public record Observation(
         return WorstLoss.of(tier, losses, fleet, areNodesApart);
     }
 
+    /** Describes what the survival rule keeps from new data in a pool tier; empty if nothing. */
+    public List<String> ruleLimits(final HeadroomRow tier) {
+        return survivalSpace.limits(tier, fleet);
+    }
+
     /** Returns a label such as {@code pool default (CAPACITY tier)}. */
     public String tierLabel(final int pool, final Tier tier) {
         final String name = headroom.stream()
@@ -253,6 +261,7 @@ public record Observation(
                         settings,
                         usable,
                         thin,
+                        survivalSpace,
                         moves,
                         safety,
                         tiers,

@@ -2,6 +2,8 @@ package io.stowage.server.health;
 
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.codecs.FailureDomain;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Interprets and describes the free space of a pool's tier. */
 public final class PoolFreeSpace {
@@ -11,6 +13,13 @@ public final class PoolFreeSpace {
     public static boolean canRebuildChunk(final HeadroomRow row) {
         return row.losableZones() + row.losableRacks() + row.losableBricks() + row.losableNodes() + row.losableChunks()
                 > 0;
+    }
+
+    /** Describes the space available to new data in a pool tier, followed by the {@code limits} of its survival rule. */
+    public static List<String> available(final HeadroomRow row, final List<String> limits) {
+        final boolean isRefusedByRule = row.newBytes() == 0 && row.keptBytes() == 0 && !limits.isEmpty();
+        return Stream.concat(Stream.of(isRefusedByRule ? "new data is refused" : availableText(row)), limits.stream())
+                .toList();
     }
 
     /** Describes the space available to new data in the pool tier in {@code row}, and what limits it. */

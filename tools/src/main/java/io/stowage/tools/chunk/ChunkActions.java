@@ -6,6 +6,7 @@ import io.stowage.client.blocking.Created;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.NewRefusals;
 import io.stowage.common.status.PoolAfterRemoval;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Fleet;
@@ -151,9 +152,20 @@ final class ChunkActions {
         @Option(names = "--pool", required = true, paramLabel = "ID", description = "Pool: its id or name.")
         private IdOrName named = IdOrName.NONE;
 
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
         @Override
         int act(final BlockingOperator operator) {
             final int pool = named.pool(operator);
+            final Fleet fleet = Fleet.of(operator);
+            final List<String> refusals = fleet.poolOf(chunk()) == pool
+                    ? List.of()
+                    : NewRefusals.afterRemoval(operator, fleet, List.of(chunk()));
+            if (!refusals.isEmpty()) {
+                warnOf(refusals);
+                confirmation.require("Move " + label() + '?' + NewRefusals.CONSEQUENCE);
+            }
             return printOutcome(
                     operator.command(() -> operator.client().moveChunk(chunk(), pool)),
                     "chunk " + chunk() + " is in pool " + pool,

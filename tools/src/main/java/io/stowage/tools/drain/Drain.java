@@ -12,6 +12,7 @@ import io.stowage.codecs.TroubleKind;
 import io.stowage.common.status.DrainAssessment;
 import io.stowage.common.status.DrainBlockers;
 import io.stowage.common.status.Lines;
+import io.stowage.common.status.NewRefusals;
 import io.stowage.common.status.PoolAfterRemoval;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.health.Fleet;
@@ -48,6 +49,10 @@ public final class Drain {
     private final List<ChunkRow> chunks;
     private final boolean unregisters;
     private final SortedSet<Integer> remaining = new TreeSet<>();
+
+    /** Describes the layouts that a survival rule refuses once the chunks are being removed. */
+    private final List<String> refusals;
+
     private DrainAssessment contract;
     private long startBytes;
     private long position;
@@ -76,6 +81,7 @@ public final class Drain {
         position = operator.status().position();
         contract = DrainAssessment.of(operator, fleet, remaining);
         startBytes = contract.startBytes();
+        refusals = NewRefusals.afterRemoval(operator, fleet, remaining);
     }
 
     /** Formats chunk IDs, as in {@code chunks 3, 4}. */
@@ -100,7 +106,10 @@ public final class Drain {
                         .map(ChunkRow::chunk)
                         .toList());
         drainBlockers.addTo(lines);
-        lines.add("caution", UnexplainedOption.marks(operator, remaining));
+        lines.add(
+                "caution",
+                Stream.concat(refusals.stream(), UnexplainedOption.marks(operator, remaining).stream())
+                        .toList());
         command.printOutcome(
                 outcome(),
                 lines.text(),
@@ -114,6 +123,8 @@ public final class Drain {
                 contract.shortfall().orElse(""),
                 "pools",
                 contract.json(),
+                "newRefusals",
+                refusals,
                 "waitingFor",
                 drainBlockers.json(),
                 "blockers",
@@ -154,6 +165,7 @@ public final class Drain {
         if (unregisters || !inUse.isEmpty() || !unresponsive.isEmpty()) {
             confirmation.require(question
                     + (printsEstimate ? "" : contract.brief())
+                    + consequence()
                     + (unresponsive.isEmpty()
                             ? ""
                             : " Unresponsive, and will be declared lost: " + names(unresponsive) + '.'));
@@ -231,7 +243,7 @@ public final class Drain {
     /** Prints a warning for each obstacle to the drain and each risk of it. */
     public void warn() {
         Stream.of(
-                        PoolAfterRemoval.warnings(operator, remaining),
+                        refusals.isEmpty() ? PoolAfterRemoval.warnings(operator, remaining) : refusals,
                         contract.shortfall().stream().toList(),
                         contract.warnings())
                 .flatMap(List::stream)
@@ -240,7 +252,11 @@ public final class Drain {
 
     /** Returns a short summary of the drain's cost for a confirmation prompt. */
     public String brief() {
-        return contract.brief();
+        return contract.brief() + consequence();
+    }
+
+    private String consequence() {
+        return refusals.isEmpty() ? "" : NewRefusals.CONSEQUENCE;
     }
 
     private List<ChunkRow> unresponsive() {

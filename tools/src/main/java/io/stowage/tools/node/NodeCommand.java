@@ -6,6 +6,7 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.NewRefusals;
 import io.stowage.common.status.Rows;
 import io.stowage.common.status.Usage;
 import io.stowage.common.text.Page;
@@ -14,6 +15,7 @@ import io.stowage.common.text.ToolException;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Candidates;
 import io.stowage.tools.cli.Column;
+import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.cli.Listing;
 import io.stowage.tools.connect.ActionCommand;
@@ -31,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -212,9 +215,17 @@ public final class NodeCommand extends Group {
         @Option(names = "--brick", description = "Chassis in the rack; none if left out.")
         private String brick = "";
 
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
         @Override
         protected int run(final BlockingOperator operator) {
             final int node = named.node(operator);
+            final List<String> refusals = NewRefusals.afterMove(operator, Fleet.of(operator), node, zone, rack, brick);
+            if (!refusals.isEmpty()) {
+                refusals.forEach(refusal -> terminal().error("warning: " + refusal));
+                confirmation.require("Move node " + named.label(node) + '?' + NewRefusals.CONSEQUENCE);
+            }
             return printOutcome(
                     operator.command(() -> operator.client().moveNode(node, zone, rack, brick)),
                     "node " + node + " is located in " + zone + '/' + rack + (brick.isEmpty() ? "" : '/' + brick),

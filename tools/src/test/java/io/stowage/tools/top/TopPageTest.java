@@ -21,6 +21,7 @@ import io.stowage.server.health.MissingSegments;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.SettingText;
+import io.stowage.server.health.SurvivalSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -57,6 +58,7 @@ class TopPageTest {
                     SettingText.NONE,
                     List.of(),
                     List.of(),
+                    SurvivalSpace.NONE,
                     Moves.NONE,
                     DataSafety.NONE,
                     List.of(),

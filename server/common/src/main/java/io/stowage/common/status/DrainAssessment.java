@@ -4,9 +4,12 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DrainFillRow;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.DrainShortfallRow;
+import io.stowage.client.blocking.DrainSurvivalRow;
+import io.stowage.client.blocking.LayoutRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Feasibility;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
@@ -14,6 +17,8 @@ import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.MoveText;
 import io.stowage.server.health.Moves;
+import io.stowage.server.health.RuleText;
+import io.stowage.server.health.SurvivalSpace;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +42,8 @@ public final class DrainAssessment {
     private final List<DrainRow> rows;
     private final List<DrainShortfallRow> shortfalls;
     private final List<DrainFillRow> fills;
+    private final List<DrainSurvivalRow> ruleObstacles;
+    private final SurvivalSpace survival;
     private final Optional<String> shortfall;
     private final boolean isByNode;
 
@@ -52,6 +59,10 @@ public final class DrainAssessment {
                 ? state.moves().drainShortfall(named)
                 : List.of();
         fills = rows.stream().anyMatch(DrainRow::feasible) ? state.moves().drainFill(named) : List.of();
+        ruleObstacles = rows.stream().allMatch(DrainRow::feasible)
+                ? List.of()
+                : state.moves().drainSurvival(named);
+        survival = ruleObstacles.isEmpty() ? SurvivalSpace.NONE : SurvivalSpace.of(state);
         isByNode = MinSpread.isNode(state.config());
         shortfall = isSteered
                 ? rows.stream()
@@ -209,6 +220,9 @@ public final class DrainAssessment {
                         .with("feasible", row.feasible())
                         .with("feasibility", feasibility(row))
                         .with("missingBytes", row.missingBytes())
+                        .with(
+                                "survivalRule",
+                                ruleObstacle(row).map(DrainSurvivalRow::rule).orElse(null))
                         .with("places", row.places())
                         .with("widest", row.widest())
                         .with("startBytes", row.startBytes())
@@ -242,11 +256,40 @@ public final class DrainAssessment {
                         && chunk.health() != Health.LOST
                         && !chunks.contains(chunk.chunk())
                         && PoolAfterRemoval.capacity(chunk, other) > 0);
-        return lackInTier(row)
+        return ruleObstacle(row).map(obstacle -> lackUnderRule(row, obstacle)).orElseGet(() -> lackInTier(row))
                 + (hasOtherTier
                         ? ". A forced drain moves extents to the " + other
                                 + " tier if their policy allows it, which only the extent managers know"
                         : "");
+    }
+
+    private Optional<DrainSurvivalRow> ruleObstacle(final DrainRow row) {
+        return ruleObstacles.stream()
+                .filter(each -> each.pool() == row.pool() && each.tier() == row.tier())
+                .findAny();
+    }
+
+    private String lackUnderRule(final DrainRow row, final DrainSurvivalRow obstacle) {
+        final SurvivalRule rule = obstacle.rule();
+        final String domain = RuleText.domain(rule, fleet, obstacle.lackingDomainNode());
+        final String head = "under " + RuleText.setting(rule) + ", ";
+        final Optional<LayoutRow> unprotected = survival.of(row.pool(), row.tier()).stream()
+                .flatMap(pool -> pool.layouts().stream())
+                .filter(layout -> layout.width() == obstacle.unprotectedWidth())
+                .findAny();
+        if (unprotected.isPresent()) {
+            final String host = isByNode ? "node" : "chunk";
+            return head + "too few " + host + "s would be left in " + domain + " for the "
+                    + RuleText.extents(unprotected.get()) + " in " + where(row) + ": "
+                    + RuleText.limit(rule, unprotected.get()) + "; first add a " + host + " there, or another "
+                    + RuleText.noun(rule);
+        }
+        return head + "the chunks that stay in " + where(row)
+                + (feasibility(row) == Feasibility.NOT_KNOWN
+                        ? " may lack up to " + Text.bytes(row.missingBytes())
+                                + " of free space, depending on where the segments are; to be sure,"
+                        : " lack free space for " + Text.bytes(row.missingBytes()) + ';')
+                + " first add disks or nodes in " + domain + ", or delete data";
     }
 
     private String lackInTier(final DrainRow row) {

@@ -24,9 +24,10 @@ public final class HeadroomText {
      * Describes the raw bytes that new data may still use.
      *
      * @param loss the effect of losing the pool's largest failure domain; null if the server is too old to report it.
+     * @param limits what the pool's survival rule keeps from new data.
      */
-    static String rawFree(final HeadroomRow row, final @Nullable WorstLoss loss) {
-        return loss == null ? legacyHeadroom(row) : PoolFreeSpace.availableText(row);
+    static List<String> rawFree(final HeadroomRow row, final @Nullable WorstLoss loss, final List<String> limits) {
+        return loss == null ? List.of(legacyHeadroom(row)) : PoolFreeSpace.available(row, limits);
     }
 
     /**

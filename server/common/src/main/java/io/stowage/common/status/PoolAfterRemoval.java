@@ -8,6 +8,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.CommandHeaderEncoder;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
@@ -20,6 +21,7 @@ import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
+import io.stowage.server.health.SurvivalSpace;
 import io.stowage.server.health.WorstLoss;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,6 +84,7 @@ public final class PoolAfterRemoval {
                                 fleet, operator.poolSettings().of(headroom.pool()), headroom.pool(), chunks)
                         .warning(
                                 headroom,
+                                SurvivalSpace.of(operator),
                                 loss.loss().widest(),
                                 removed.size() == 1 ? "this chunk is" : "these chunks are");
                 if (!warning.isEmpty()) {
@@ -92,8 +95,13 @@ public final class PoolAfterRemoval {
         return List.copyOf(warnings);
     }
 
-    private String warning(final HeadroomRow headroom, final int widest, final String subject) {
-        final long fillableBytes = fillable(headroom.tier(), Math.max(1, widest));
+    private String warning(
+            final HeadroomRow headroom, final SurvivalSpace survival, final int widest, final String subject) {
+        final long byHosts = fillable(headroom.tier(), Math.max(1, widest));
+        final long fillableBytes = Math.min(
+                byHosts,
+                survival.usableBytes(headroom, new Fleet(remaining, fleet.nodes(), List.of()))
+                        .orElse(byHosts));
         if (fillableBytes > headroom.allocatedBytes()) {
             return "";
         }
@@ -101,7 +109,7 @@ public final class PoolAfterRemoval {
                 + (fillableBytes == 0
                         ? "too few nodes are left for extents of " + Text.count(widest, "segment")
                         : "it holds " + Text.bytes(headroom.allocatedBytes()) + ", and " + Text.bytes(fillableBytes)
-                                + " are usable then");
+                                + " are usable then" + (fillableBytes < byHosts ? " under SURVIVE_LOSS_OF" : ""));
     }
 
     /**
@@ -123,7 +131,8 @@ public final class PoolAfterRemoval {
         try (EngineTarget engine = new EngineTarget(limits, false)) {
             final ScenarioRunner runner = new ScenarioRunner(engine);
             config.stream()
-                    .filter(ConfigRow::changed)
+                    // The engine would not know the layouts in use, so the rule is applied separately.
+                    .filter(row -> row.changed() && row.key() != ConfigKey.SURVIVE_LOSS_OF)
                     .forEach(row -> runner.runLine(
                             Json.line(Json.object("command", "setConfig", "key", row.key(), "value", row.value()))));
             final List<Map<String, @Nullable Object>> held = new ArrayList<>();

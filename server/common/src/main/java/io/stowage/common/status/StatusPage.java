@@ -7,6 +7,7 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.SurvivalSpaceRow;
 import io.stowage.client.blocking.UsableRoomRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Health;
@@ -19,9 +20,11 @@ import io.stowage.common.text.Text;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
+import io.stowage.server.health.Fleet;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolSafety;
 import io.stowage.server.health.Problem;
+import io.stowage.server.health.RuleText;
 import io.stowage.server.health.ServerDisk;
 import io.stowage.server.health.SurvivalText;
 import io.stowage.server.health.TierState;
@@ -76,6 +79,11 @@ public final class StatusPage {
         }
         json.putAll(diagnosis.page());
         json.putAll(SafetyJson.of(observation.safety()));
+        json.put(
+                "survivalSpace",
+                observation.survivalSpace().ruled().stream()
+                        .map(row -> survivalSpace(row, observation.fleet()))
+                        .toList());
         json.put("tiers", TierJson.of(observation.tiers()));
         json.put("maintenance", maintained);
         json.put("memberEncryption", isEncrypted(observation));
@@ -92,6 +100,19 @@ public final class StatusPage {
         final String level = isPast ? "level " + features.level() : featureLevelText(features);
         return Page.of(
                 json, text(observation, stranded(observation.fleet().nodes(), usable), level, diagnosis, maintained));
+    }
+
+    private static Json.Fields survivalSpace(final SurvivalSpaceRow row, final Fleet fleet) {
+        return Json.with("pool", row.pool())
+                .with("tier", row.tier())
+                .with("rule", row.rule())
+                .with("domains", row.domains())
+                .with("layouts", row.layouts())
+                .with("unprotected", row.unprotected())
+                .with("strandedBytes", row.strandedBytes())
+                .with(
+                        "fullDomain",
+                        row.fullDomainNode() == 0 ? null : RuleText.domain(row.rule(), fleet, row.fullDomainNode()));
     }
 
     /** Returns whether every member that reports requires encryption; null for a standalone server. Members before 0.5 do not report, and cannot encrypt. */
@@ -202,7 +223,8 @@ public final class StatusPage {
                 lines.add(indent + FreeSpace.afterRenewal(row));
                 continue;
             }
-            lines.add(indent + HeadroomText.rawFree(row, observation.worstLoss(row)));
+            HeadroomText.rawFree(row, observation.worstLoss(row), observation.ruleLimits(row))
+                    .forEach(line -> lines.add(indent + line));
             observation
                     .thinSpace(row)
                     .flatMap(thin -> thin.caveat(row.newBytes()))

@@ -143,7 +143,10 @@ public final class StatusSnapshot {
         if (observation.isLicenceExpired()) {
             freeSpaceLines.add(FreeSpace.afterRenewal(row));
         } else {
-            freeSpaceLines.add(isRefusing ? StatusPage.REFUSING : PoolFreeSpace.availableText(row));
+            freeSpaceLines.addAll(
+                    isRefusing
+                            ? List.of(StatusPage.REFUSING)
+                            : PoolFreeSpace.available(row, observation.ruleLimits(row)));
             observation
                     .thinSpace(row)
                     .flatMap(thin -> thin.caveat(row.newBytes()))

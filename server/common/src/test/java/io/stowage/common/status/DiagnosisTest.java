@@ -37,6 +37,7 @@ import io.stowage.server.health.Level;
 import io.stowage.server.health.Moves;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.SettingText;
+import io.stowage.server.health.SurvivalSpace;
 import io.stowage.server.health.UnresponsiveFindings;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,7 @@ class DiagnosisTest {
                     SettingText.NONE,
                     List.of(),
                     List.of(),
+                    SurvivalSpace.NONE,
                     Moves.NONE,
                     DataSafety.NONE,
                     List.of(),

@@ -228,7 +228,7 @@ class HeadroomTextTest {
             final boolean isAdditionalLoss,
             final boolean isUnprotected) {
         final List<String> lines = new ArrayList<>(HeadroomText.rebuild(row, loss, isAdditionalLoss, isUnprotected));
-        lines.add(HeadroomText.rawFree(row, loss));
+        lines.addAll(HeadroomText.rawFree(row, loss, List.of()));
         return lines;
     }
 }
