@@ -1,6 +1,8 @@
 package io.stowage.planner;
 
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.LayoutRow;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
@@ -29,8 +31,10 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -44,6 +48,7 @@ final class FleetBuilder {
 
     private final LocalEngine local;
     private final Sender operator;
+    
     private final Map<Long, List<UsageRow>> usageByWidths = new TreeMap<>();
 
     /** The ID, node and address of a chunk in the simulated cluster. */
@@ -58,6 +63,7 @@ final class FleetBuilder {
     FleetBuilder(final Sandbox sandbox) {
         local = sandbox.local();
         operator = sandbox.operator();
+        
     }
 
     /**
@@ -84,6 +90,13 @@ final class FleetBuilder {
     /** Gives the pool with this ID its own value of a setting. */
     void override(final int pool, final ConfigKey key, final long value) {
         require(local.configure(operator, pool, key, value), "setting " + key);
+    }
+
+    
+
+    /** Makes a layout count as in use in a tier of the pool with this ID, as if such an extent had been granted. */
+    void layout(final int pool, final Tier tier, final LayoutRow layout) {
+        local.engine().assumeLayout(pool, tier, layout.width(), layout.tolerance());
     }
 
     /** Creates a pool, unless it exists, and returns its ID. */

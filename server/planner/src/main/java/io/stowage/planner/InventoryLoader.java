@@ -1,6 +1,7 @@
 package io.stowage.planner;
 
 import io.stowage.codecs.Priority;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.common.text.Text;
@@ -13,6 +14,7 @@ import io.stowage.planner.inventory.Place;
 import io.stowage.planner.inventory.Redundancy;
 import io.stowage.planner.inventory.Vocabulary;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +46,13 @@ public final class InventoryLoader {
         fleet = new FleetBuilder(sandbox);
     }
 
-    /** Returns a new sandbox that holds the inventory. The caller must close it. */
+    /** Returns a new sandbox that holds the inventory, without a survival rule. The caller must close it. */
     public static Sandbox load(final Inventory inventory) {
+        return load(inventory, SurvivalRule.NONE);
+    }
+
+    /** Returns a new sandbox that holds the inventory, with a survival rule for all pools. The caller must close it. */
+    public static Sandbox load(final Inventory inventory, final SurvivalRule rule) {
         final List<Disk> disks = inventory.disks().stream()
                 .filter(disk -> disk.state() != Disk.State.OUT)
                 .toList();
@@ -63,6 +70,13 @@ public final class InventoryLoader {
                 pools.size());
         try {
             new InventoryLoader(sandbox, inventory).load(pools, nodes);
+            if (rule != SurvivalRule.NONE) {
+                final Map<String, Redundancy> planned = new HashMap<>();
+                disks.forEach(disk -> planned.putIfAbsent(
+                        pool(disk), inventory.redundancy(disk.deviceClass()).planned()));
+                SandboxRules.require(sandbox, rule);
+                SandboxRules.assume(sandbox, pool -> planned.getOrDefault(pool, Redundancy.DEFAULT));
+            }
             return sandbox;
         } catch (final RuntimeException e) {
             sandbox.close();

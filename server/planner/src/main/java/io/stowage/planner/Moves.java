@@ -4,14 +4,17 @@ import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.DrainShortfallRow;
+import io.stowage.client.blocking.DrainSurvivalRow;
 import io.stowage.client.blocking.TargetRow;
 import io.stowage.client.blocking.WidthsRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Feasibility;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
+import io.stowage.server.health.RuleText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The data that the engine would move in one tier of a pool, and whether it fits.
  *
  * @param drain the result of the drain query, or null if no chunk leaves.
+ * @param ruleObstacle how the survival rule blocks the drain, or null if it does not.
  * @param isTight whether the drain fits according to the totals, but so narrowly that it may not finish.
  * @param risk the possible data loss, or null if no lost chunk holds data.
  * @param undersized the copies that were already missing, which count as lost; null if there are none.
@@ -33,11 +37,27 @@ record Moves(
         BalanceRow balance,
         List<TargetRow> targets,
         @Nullable DrainRow drain,
+        @Nullable RuleObstacle ruleObstacle,
         boolean isTight,
         @Nullable LossRisk risk,
         @Nullable Undersized undersized,
         boolean mayFitAsMixed,
         long newDiskMetadataBytes) {
+    /**
+     * How the survival rule blocks a drain.
+     *
+     * @param domain names the failure domain that most needs capacity or nodes.
+     * @param lacksNodes whether too few nodes or domains remain, whatever their capacity.
+     */
+    record RuleObstacle(SurvivalRule rule, String domain, boolean lacksNodes) {
+        static RuleObstacle of(final DrainSurvivalRow row, final Fleet fleet) {
+            return new RuleObstacle(
+                    row.rule(),
+                    RuleText.domain(row.rule(), fleet, row.lackingDomainNode()),
+                    row.unprotectedWidth() != 0);
+        }
+    }
+
     /** Returns the moves, keyed by pool name and tier. The sandbox's lost chunks must also be REMOVING. */
     static Map<List<Object>, Moves> of(final Sandbox sandbox, final Fleet fleet, final InventorySummary summary) {
         final BlockingQueries queries = sandbox.queries();
@@ -47,6 +67,7 @@ record Moves(
                 .toList();
         final Map<List<Object>, Long> widths = queries.extentWidths().stream()
                 .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
+        final List<DrainSurvivalRow> obstacles = queries.moves().drainSurvival(List.of());
         final boolean nodesApart = MinSpread.isNode(queries.config());
         final Set<String> lostDisks = fleet.chunks().stream()
                 .filter(chunk -> chunk.health() == Health.LOST)
@@ -74,6 +95,11 @@ record Moves(
                             drains.stream()
                                     .filter(row -> row.pool() == pool.pool() && row.tier() == pool.tier())
                                     .findFirst()
+                                    .orElse(null),
+                            obstacles.stream()
+                                    .filter(row -> row.pool() == pool.pool() && row.tier() == pool.tier())
+                                    .findFirst()
+                                    .map(row -> RuleObstacle.of(row, fleet))
                                     .orElse(null),
                             tight.stream().anyMatch(row -> row.pool() == pool.pool() && row.tier() == pool.tier()),
                             risk,
@@ -118,7 +144,11 @@ record Moves(
     }
 
     int missingNodes() {
-        return drain == null || fits() ? 0 : Math.max(0, Math.max(1, drain.widest()) - drain.places());
+        if (drain == null || fits()) {
+            return 0;
+        }
+        return Math.max(
+                ruleObstacle != null && ruleObstacle.lacksNodes ? 1 : 0, Math.max(1, drain.widest()) - drain.places());
     }
 
     boolean isLessSpread() {

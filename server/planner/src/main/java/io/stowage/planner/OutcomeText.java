@@ -1,10 +1,12 @@
 package io.stowage.planner;
 
 import io.stowage.client.blocking.DrainRow;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.common.text.Text;
 import io.stowage.planner.inventory.PoolRedundancy;
 import io.stowage.planner.inventory.Redundancy;
 import io.stowage.planner.inventory.Vocabulary;
+import io.stowage.server.health.RuleText;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -113,6 +115,9 @@ final class OutcomeText {
         if (after != null && Forecast.newBytes(after, summary.redundancy(after)) == 0) {
             paragraphs.put("new data", PoolText.newData(after, summary.redundancy(after), words));
         }
+        if (after != null && after.rule() != SurvivalRule.NONE) {
+            paragraphs.put("rule", "afterwards: " + PoolText.rule(after));
+        }
         final String maxAvail = PoolText.maxAvail(pool.before(), summary);
         if (!maxAvail.isEmpty()) {
             paragraphs.put("MAX AVAIL", maxAvail);
@@ -195,6 +200,14 @@ final class OutcomeText {
         final String place = pool.before().hostNoun(words);
         final String capacity = "about " + Text.bytes(moves.missingCapacityBytes());
         final DrainRow drain = Objects.requireNonNull(moves.drain());
+        final Moves.RuleObstacle obstacle = moves.ruleObstacle();
+        if (obstacle != null) {
+            return (obstacle.lacksNodes()
+                            ? "more " + place + "s in " + obstacle.domain() + ", or another "
+                                    + RuleText.noun(obstacle.rule())
+                            : capacity + " more capacity in total, first in " + obstacle.domain())
+                    + ", to meet " + RuleText.setting(obstacle.rule());
+        }
         if (moves.missingNodes() == 0) {
             return capacity + " more capacity in total, on new " + words.node() + "s or the smallest ones";
         }

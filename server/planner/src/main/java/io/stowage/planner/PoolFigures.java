@@ -4,8 +4,10 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.SurvivalSpaceRow;
 import io.stowage.client.blocking.WidthsRow;
 import io.stowage.codecs.FailureDomain;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.common.status.SafetyJson;
 import io.stowage.common.text.Json;
 import io.stowage.planner.inventory.Redundancy;
@@ -14,6 +16,7 @@ import io.stowage.server.health.ExtentSize;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.SurvivalSpace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param areNodesApart whether each copy needs its own node, rather than only its own disk.
  * @param reported the failures that the data survives according to spread reports; null for an inventory, and after a
  *     change.
+ * @param ruleLimits what the survival rule keeps from new data, in words.
  */
 record PoolFigures(
         HeadroomRow headroom,
@@ -49,7 +53,9 @@ record PoolFigures(
         String worstName,
         boolean areNodesApart,
         @Nullable PoolSafety reported,
-        DataLayout layout) {
+        DataLayout layout,
+        SurvivalRule rule,
+        List<String> ruleLimits) {
     private static final double MILLION = 1e6;
 
     /** Returns the sandbox's current figures for each pool and tier that has capacity. */
@@ -65,6 +71,7 @@ record PoolFigures(
         final long extentBytes = ExtentSize.of(queries.config()).bytes();
         final Map<List<Object>, Long> widths = queries.extentWidths().stream()
                 .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
+        final SurvivalSpace survival = SurvivalSpace.of(queries);
         final List<PoolFigures> pools = new ArrayList<>();
         for (int i = 0; i < headrooms.size(); i++) {
             final PoolSafety reported = sandbox.reported().pools().stream()
@@ -99,7 +106,11 @@ record PoolFigures(
                     name(sandbox, fleet, worst.chunk()),
                     areNodesApart,
                     reported,
-                    layout));
+                    layout,
+                    survival.of(headroom.pool(), headroom.tier())
+                            .map(SurvivalSpaceRow::rule)
+                            .orElse(SurvivalRule.NONE),
+                    survival.limits(headroom, fleet)));
         }
         return pools;
     }
@@ -207,6 +218,7 @@ record PoolFigures(
                 .with("newBytes", headroom.newBytes())
                 .with("newNetBytes", redundancy == null ? null : redundancy.netBytes(headroom.newBytes()))
                 .with("keptBytes", headroom.keptBytes())
+                .with("survivalRule", rule)
                 .with(
                         "taking",
                         Json.with("disks", headroom.chunks())

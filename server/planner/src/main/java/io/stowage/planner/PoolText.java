@@ -3,12 +3,14 @@ package io.stowage.planner;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
 import io.stowage.codecs.FailureDomain;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.common.text.Text;
 import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.PoolRedundancy;
 import io.stowage.planner.inventory.Redundancy;
 import io.stowage.planner.inventory.Vocabulary;
 import io.stowage.server.health.PoolSafety;
+import io.stowage.server.health.RuleText;
 import io.stowage.server.health.SurvivalText;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,9 @@ final class PoolText {
                         + " on " + words.nodes(headroom.nodes()),
                 Text.wrap("    fill      ", fill(pool, words), width),
                 Text.wrap("    new data  ", newData(pool, summary.redundancy(pool), words), width)));
+        if (pool.rule() != SurvivalRule.NONE) {
+            lines.add(Text.wrap("    rule      ", rule(pool), width));
+        }
         final String maxAvail = maxAvail(pool, summary);
         if (!maxAvail.isEmpty()) {
             lines.add(Text.wrap("    MAX AVAIL ", maxAvail, width));
@@ -128,6 +133,10 @@ final class PoolText {
             return "none: with " + redundancy + " it takes " + Text.count(redundancy.segments(), pool.hostNoun(words))
                     + inService(pool);
         }
+        if (headroom.newBytes() + headroom.keptBytes() == 0
+                && !pool.ruleLimits().isEmpty()) {
+            return "none that survives the loss of a " + RuleText.noun(pool.rule());
+        }
         if (headroom.newBytes() == 0) {
             return headroom.keptBytes() > 0
                     ? "none: the rest is kept free for a rebuild"
@@ -141,6 +150,13 @@ final class PoolText {
                 + (headroom.keptBytes() == 0
                         ? ""
                         : "; " + Text.bytes(headroom.keptBytes()) + " more are kept free for a rebuild");
+    }
+
+    /** Describes what the pool's survival rule keeps from new data. */
+    static String rule(final PoolFigures pool) {
+        return pool.ruleLimits().isEmpty()
+                ? RuleText.setting(pool.rule()) + " leaves no free space unused"
+                : String.join("; ", pool.ruleLimits());
     }
 
     /**

@@ -4,12 +4,15 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.LayoutRow;
 import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.OverrideRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.PoolSettings;
 import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.SurvivalSpaceRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.Health;
@@ -41,6 +44,8 @@ public final class StateCopy {
 
     private final Fleet original;
     private final PoolSettings settings;
+    
+    private final List<SurvivalSpaceRow> layouts;
     private final Map<Integer, List<SpaceRow>> spaceByChunk;
     private final Map<List<Object>, Long> widthsByPoolAndTier = new HashMap<>();
     private final Set<Integer> excludedFromBalance = new HashSet<>();
@@ -56,6 +61,8 @@ public final class StateCopy {
         this.byteOverrides = byteOverrides;
         original = Fleet.of(server);
         settings = server.poolSettings();
+        
+        layouts = server.survivalSpace();
         spaceByChunk = server.space().stream().collect(Collectors.groupingBy(SpaceRow::chunk));
         featureLevels = server.rules();
         if (featureLevels.level() >= FeatureLevel.V0_3) {
@@ -144,6 +151,7 @@ public final class StateCopy {
     private void fill(final FleetBuilder fleet) {
         copySettings(fleet);
         original.pools().stream().sorted(Comparator.comparingInt(PoolRow::pool)).forEach(pool -> copyPool(fleet, pool));
+        
         for (final NodeRow node : original.nodes()) {
             fleet.node(IpAddresses.parse(node.dataIp()), node.name(), node.zone(), node.rack(), node.brick());
         }
@@ -165,6 +173,11 @@ public final class StateCopy {
         }
         inMaintenance.forEach(node -> fleet.maintenance(node, true));
         fleet.report();
+        for (final SurvivalSpaceRow row : layouts) {
+            row.layouts().stream()
+                    .filter(LayoutRow::known)
+                    .forEach(layout -> fleet.layout(fleet.pool(original.poolName(row.pool())), row.tier(), layout));
+        }
     }
 
     private void copyPool(final FleetBuilder fleet, final PoolRow pool) {

@@ -1,18 +1,24 @@
 package io.stowage.tools.plan;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.SurvivalRule;
+import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.Engine;
+import io.stowage.engine.state.Setting;
 import io.stowage.planner.InventoryLoader;
 import io.stowage.planner.InventorySummary;
 import io.stowage.planner.Sandbox;
+import io.stowage.planner.SandboxRules;
 import io.stowage.planner.StateCopy;
 import io.stowage.planner.WhatIfPage;
 import io.stowage.planner.inventory.Inventories;
 import io.stowage.planner.inventory.Inventory;
+import io.stowage.planner.inventory.Redundancy;
 import io.stowage.server.history.PointInLog;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Invocation;
@@ -30,6 +36,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -38,6 +45,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code stowage plan}: capacity planning on a copy of a cluster's state, or on another system's inventory. */
 @Command(
@@ -97,6 +105,14 @@ public final class Plan implements Callable<Integer> {
     @Mixin
     private ConnectOptions connect = new ConnectOptions();
 
+    @Option(
+            names = "--survive",
+            paramLabel = "DOMAIN",
+            converter = RuleConverter.class,
+            description =
+                    "Plan as if SURVIVE_LOSS_OF were NODE, BRICK, RACK, ZONE or NONE in every pool. Default: each pool's own rule.")
+    private @Nullable SurvivalRule rule;
+
     @Option(names = "--json", description = "Print JSON, with exact bytes and every disk that was read.")
     private boolean json;
 
@@ -108,27 +124,20 @@ public final class Plan implements Callable<Integer> {
         final Terminal terminal = Invocation.of(spec).terminal();
         if (!files.isEmpty()) {
             final Inventory inventory = Inventories.read(files, terminal.in(), hints.hints());
-            try (Sandbox sandbox = InventoryLoader.load(inventory)) {
+            try (Sandbox sandbox =
+                    InventoryLoader.load(inventory, Objects.requireNonNullElse(rule, SurvivalRule.NONE))) {
                 return printPlan(sandbox, InventorySummary.of(inventory, sandbox));
             }
         } else if (directory != null || spec.commandLine().getParseResult().hasMatchedOption("--at")) {
             final Path home = directory == null ? connect.directory().ofServerOrMember() : directory;
             try (Sandbox sandbox = ofDirectory(home, point, Invocation.of(spec).overrides(), terminal)) {
                 final Instant time = Instant.ofEpochMilli(sandbox.local().nowMs());
-                return printPlan(
-                        sandbox,
-                        InventorySummary.of(
-                                "the journal of " + home + " at " + time,
-                                sandbox,
-                                hints.hints().redundancy()));
+                return printPlanOfCluster(sandbox, "the journal of " + home + " at " + time);
             }
         } else {
             try (ServerConnection connection = connect.open();
                     Sandbox sandbox = copy(connection)) {
-                return printPlan(
-                        sandbox,
-                        InventorySummary.of(
-                                connection.serverName(), sandbox, hints.hints().redundancy()));
+                return printPlanOfCluster(sandbox, connection.serverName());
             }
         }
     }
@@ -137,6 +146,17 @@ public final class Plan implements Callable<Integer> {
         try (BlockingOperator operator = connect.operator(connection)) {
             return StateCopy.ofServer(operator);
         }
+    }
+
+    private int printPlanOfCluster(final Sandbox sandbox, final String source) {
+        final Redundancy redundancy = hints.hints().redundancy();
+        if (rule != null) {
+            SandboxRules.require(sandbox, rule);
+        }
+        if (redundancy != null) {
+            SandboxRules.assume(sandbox, _ -> redundancy);
+        }
+        return printPlan(sandbox, InventorySummary.of(source, sandbox, redundancy));
     }
 
     private int printPlan(final Sandbox sandbox, final InventorySummary summary) {
@@ -209,5 +229,24 @@ public final class Plan implements Callable<Integer> {
                     directory + " holds no state " + (point.equals(PointInLog.END) ? "yet" : "at that point"));
         }
         return StateCopy.ofEngine(engine);
+    }
+
+    /** Reads {@code --survive} as {@code config set} reads the setting. */
+    public static final class RuleConverter implements ITypeConverter<SurvivalRule> {
+        public RuleConverter() {}
+
+        @Override
+        public SurvivalRule convert(final String text) {
+            try {
+                final long value = ClusterSetting.value(ConfigKey.SURVIVE_LOSS_OF, text);
+                if (value >= 0 && value <= Setting.SURVIVE_LOSS_OF.maximum()) {
+                    return SurvivalRule.get((short) value);
+                }
+            } catch (final IllegalArgumentException wrong) {
+                throw new TypeConversionException(wrong.getMessage());
+            }
+            throw new TypeConversionException(
+                    "'" + text + "' cannot be used: write one of " + ClusterSetting.form(ConfigKey.SURVIVE_LOSS_OF));
+        }
     }
 }
