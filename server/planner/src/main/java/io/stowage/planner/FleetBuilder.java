@@ -1,6 +1,5 @@
 package io.stowage.planner;
 
-import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.LayoutRow;
 import io.stowage.client.space.SpaceClass;
@@ -31,10 +30,8 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -48,7 +45,7 @@ final class FleetBuilder {
 
     private final LocalEngine local;
     private final Sender operator;
-    
+
     private final Map<Long, List<UsageRow>> usageByWidths = new TreeMap<>();
 
     /** The ID, node and address of a chunk in the simulated cluster. */
@@ -63,7 +60,6 @@ final class FleetBuilder {
     FleetBuilder(final Sandbox sandbox) {
         local = sandbox.local();
         operator = sandbox.operator();
-        
     }
 
     /**
@@ -91,8 +87,6 @@ final class FleetBuilder {
     void override(final int pool, final ConfigKey key, final long value) {
         require(local.configure(operator, pool, key, value), "setting " + key);
     }
-
-    
 
     /** Makes a layout count as in use in a tier of the pool with this ID, as if such an extent had been granted. */
     void layout(final int pool, final Tier tier, final LayoutRow layout) {

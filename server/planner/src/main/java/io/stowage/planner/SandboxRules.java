@@ -17,7 +17,7 @@ public final class SandboxRules {
     /** Gives every pool the rule, in place of its own. */
     public static void require(final Sandbox sandbox, final SurvivalRule rule) {
         final FleetBuilder fleet = new FleetBuilder(sandbox);
- sandbox.queries().pools().forEach(pool -> fleet.override(pool.pool(), ConfigKey.SURVIVE_LOSS_OF, rule.value()));
+        sandbox.queries().pools().forEach(pool -> fleet.override(pool.pool(), ConfigKey.SURVIVE_LOSS_OF, rule.value()));
     }
 
     /**
@@ -34,7 +34,8 @@ public final class SandboxRules {
             if (row.layouts().isEmpty()
                     || row.layouts().stream()
                             .anyMatch(layout -> layout.width() == redundancy.segments() && !layout.known())) {
-                fleet.layout(row.pool(), row.tier(), new LayoutRow(redundancy.segments(), redundancy.tolerated(), true));
+                fleet.layout(
+                        row.pool(), row.tier(), new LayoutRow(redundancy.segments(), redundancy.tolerated(), true));
             }
         }
     }

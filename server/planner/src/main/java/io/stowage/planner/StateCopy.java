@@ -7,7 +7,6 @@ import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LayoutRow;
 import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.OverrideRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.PoolSettings;
 import io.stowage.client.blocking.RulesStatus;
@@ -44,7 +43,7 @@ public final class StateCopy {
 
     private final Fleet original;
     private final PoolSettings settings;
-    
+
     private final List<SurvivalSpaceRow> layouts;
     private final Map<Integer, List<SpaceRow>> spaceByChunk;
     private final Map<List<Object>, Long> widthsByPoolAndTier = new HashMap<>();
@@ -61,7 +60,7 @@ public final class StateCopy {
         this.byteOverrides = byteOverrides;
         original = Fleet.of(server);
         settings = server.poolSettings();
-        
+
         layouts = server.survivalSpace();
         spaceByChunk = server.space().stream().collect(Collectors.groupingBy(SpaceRow::chunk));
         featureLevels = server.rules();
@@ -151,7 +150,7 @@ public final class StateCopy {
     private void fill(final FleetBuilder fleet) {
         copySettings(fleet);
         original.pools().stream().sorted(Comparator.comparingInt(PoolRow::pool)).forEach(pool -> copyPool(fleet, pool));
-        
+
         for (final NodeRow node : original.nodes()) {
             fleet.node(IpAddresses.parse(node.dataIp()), node.name(), node.zone(), node.rack(), node.brick());
         }

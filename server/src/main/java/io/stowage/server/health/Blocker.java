@@ -36,8 +36,8 @@ public record Blocker(int em, Cause cause, String detail, String advice) {
                 "finds no free space or no source for some segments",
                 "add a disk or a node, or end a maintenance ('stowage explain' says which); extents whose policy allows another tier move there"),
         SURVIVAL_RULE(
-                "finds free space for some segments only where SURVIVE_LOSS_OF forbids them",
-                "add a disk or a node in the failure domain of the drained chunks, or delete data"),
+                "finds a destination for some segments only where SURVIVE_LOSS_OF forbids them",
+                "add a node in the failure domain of the drained chunks, or a disk if its other nodes are full"),
         SPREAD_AWAITED(
                 "waits to keep the spread: the chunks that should get its segments are in maintenance, unresponsive or starting",
                 "bring them back, or end their maintenance ('stowage health' names them); drain them too if they stay away"),

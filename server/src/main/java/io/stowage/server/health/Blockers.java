@@ -113,7 +113,7 @@ public final class Blockers {
             blocker = new Blocker(em, Cause.COPIES_FAILING, "has copies that keep failing");
         } else if (refusal == ResultCode.NO_SOURCE) {
             blocker = new Blocker(em, Cause.NO_SOURCE, "finds no source");
-        } else if (refusal != ResultCode.OK && mover != null && mover.refusedReason() == Reason.SURVIVAL_DOMAIN_FULL) {
+        } else if (refusal != ResultCode.OK && mover != null && isByRule(mover.refusedReason())) {
             blocker = new Blocker(em, Cause.SURVIVAL_RULE, ruleObstacle.apply(mover.refusedChunk()));
         } else if (refusal == ResultCode.NO_DOMAIN && awaitsSpread(em)) {
             blocker = new Blocker(em, Cause.SPREAD_AWAITED, "waits to keep the spread");
@@ -134,6 +134,10 @@ public final class Blockers {
     private boolean lacksSlots(final @Nullable RecoveryRow work) {
         final long stopped = pools.stream().filter(settings::stopsMoves).count();
         return stopped > 0 && (stopped == pools.size() || work == null || work.repositions() == 0);
+    }
+
+    private static boolean isByRule(final Reason reason) {
+        return reason == Reason.SURVIVAL_DOMAIN_FULL || reason == Reason.SURVIVAL_IMPOSSIBLE;
     }
 
     private boolean awaitsSpread(final int em) {

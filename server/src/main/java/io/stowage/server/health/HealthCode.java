@@ -354,7 +354,7 @@ public enum HealthCode {
             Level.ERROR),
     SURVIVAL_IMPOSSIBLE(
             "A pool has too few failure domains or nodes for its [survival rule](../concepts/placement.md#required-survival), or holds extents without redundancy. New extents of these layouts are refused, whatever the free space. Error: that applies to every layout in use.",
-            "add the nodes or failure domains that are missing, or correct their locations with 'stowage node move'; otherwise use a layout that the pool can protect, or relax the rule with 'stowage config set SURVIVE_LOSS_OF'",
+            "add the nodes or failure domains that are missing, or correct their locations with 'stowage node move'; otherwise use a layout that the pool can protect, or end the rule with 'stowage config set SURVIVE_LOSS_OF NONE'",
             Level.WARN,
             Level.ERROR),
     BALANCE_STUCK(

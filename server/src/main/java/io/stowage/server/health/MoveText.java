@@ -79,6 +79,7 @@ public final class MoveText {
             case MOVE_LOWERS_SPREAD -> "the extent would be less spread";
             case SPREAD_AWAITED -> "the chunks that would keep the spread are in maintenance, unresponsive or starting";
             case SURVIVAL_DOMAIN_FULL -> "free space is left only where SURVIVE_LOSS_OF forbids the segment";
+            case SURVIVAL_IMPOSSIBLE -> "the pool has too few nodes where SURVIVE_LOSS_OF allows the segment";
             case MOVE_UPHILL -> "only fuller chunks could take the segment";
             default ->
                 switch (chunk.refusedResult()) {

@@ -1,6 +1,7 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.SurvivalSpaceRow;
+import io.stowage.codecs.ConfigKey;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -38,6 +39,11 @@ final class UnprotectedFindings {
                 HealthCode.SURVIVAL_IMPOSSIBLE,
                 SurvivalSpace.protectsNothing(row) ? Level.ERROR : Level.WARN,
                 "pool " + name + ", refuses " + refused + " under " + RuleText.setting(row.rule()),
-                List.of(new Concern("pool", row.pool(), name, why)));
+                List.of(new Concern("pool", row.pool(), name, why)),
+                HealthCode.SURVIVAL_IMPOSSIBLE
+                        .hint()
+                        .replace(
+                                " NONE'",
+                                " NONE" + seen.settings().poolOption(row.pool(), ConfigKey.SURVIVE_LOSS_OF) + '\''));
     }
 }

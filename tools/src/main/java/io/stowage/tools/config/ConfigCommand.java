@@ -4,6 +4,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Outcome;
 import io.stowage.client.blocking.OverrideRow;
 import io.stowage.client.blocking.PoolRow;
+import io.stowage.client.blocking.PoolSettings;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.status.FleetSearch;
@@ -11,13 +12,16 @@ import io.stowage.common.status.Rows;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Fleet;
+import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.connect.ActionCommand;
 import io.stowage.tools.connect.IdOrName;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -45,7 +49,11 @@ public final class ConfigCommand extends Group {
                 description = "Change only this pool's own value, which overrides the cluster's. By name or id.")
         private IdOrName named = IdOrName.NONE;
 
+        @Mixin
+        private Confirmation confirmation = new Confirmation();
+
         private ConfigKey key = ConfigKey.NULL_VAL;
+        private SurvivalRuleChange ruleChange = SurvivalRuleChange.NONE;
 
         final ConfigKey key() {
             return key;
@@ -87,6 +95,36 @@ public final class ConfigCommand extends Group {
             return FleetSearch.pool(new Fleet(List.of(), List.of(), operator.pools()), named.text());
         }
 
+        /**
+         * If the key is that of the survival rule, describes what a value means for the pools that get it, and asks for
+         * confirmation if that stops writes. Call it before the change.
+         *
+         * @param pool the one pool that gets the value, or null for all that have no override.
+         */
+        final void previewRule(final BlockingOperator operator, final @Nullable PoolRow pool, final long value) {
+            if (key != ConfigKey.SURVIVE_LOSS_OF) {
+                return;
+            }
+            final PoolSettings settings = operator.poolSettings();
+            ruleChange = SurvivalRuleChange.of(
+                    operator,
+                    value,
+                    id -> pool == null ? settings.override(id, key).isEmpty() : id == pool.pool());
+            if (!isJson() && !ruleChange.text().isEmpty()) {
+                terminal().line(ruleChange.text());
+                terminal().flush();
+            }
+            ruleChange.question().ifPresent(confirmation::require);
+        }
+
+        /** Prints an outcome, whose JSON has the effects of a change of the survival rule. */
+        private int printChange(final Outcome outcome, final String done, final Object... fields) {
+            final Stream<Object> effects =
+                    key == ConfigKey.SURVIVE_LOSS_OF ? Stream.of("effects", ruleChange.json()) : Stream.empty();
+            return printOutcome(
+                    outcome, done, Stream.concat(Stream.of(fields), effects).toArray());
+        }
+
         /** Prints a change of the cluster's value, with the pools that keep their own. */
         final int printForCluster(
                 final BlockingOperator operator, final Outcome outcome, final long value, final String suffix) {
@@ -98,12 +136,12 @@ public final class ConfigCommand extends Group {
                             .map(row -> "\npool " + row.poolName() + " keeps its own value, "
                                     + ClusterSetting.text(key, row.value()))
                             .collect(Collectors.joining());
-            return printOutcome(outcome, done, "key", key, "value", value, "overrides", Rows.overrides(kept));
+            return printChange(outcome, done, "key", key, "value", value, "overrides", Rows.overrides(kept));
         }
 
         /** Prints a change of a pool's override. {@code value} is the one that applies to the pool now. */
         final int printForPool(final PoolRow pool, final Outcome outcome, final long value, final String suffix) {
-            return printOutcome(
+            return printChange(
                     outcome,
                     key + " of pool " + pool.name() + " is " + ClusterSetting.text(key, value) + suffix,
                     "key",
@@ -131,6 +169,9 @@ public final class ConfigCommand extends Group {
                 final long value = ConfigKeys.setting(key()).defaultValue();
                 return printForCluster(operator, operator.configure(key(), value), value, " again");
             }
+            operator.config().stream()
+                    .filter(row -> row.key() == key())
+                    .forEach(row -> previewRule(operator, pool, row.value()));
             final Outcome outcome = operator.resetPoolConfig(pool.pool(), key());
             final long value = operator.poolSettings().value(pool.pool(), key()).orElseThrow();
             return printForPool(pool, outcome, value, ", the cluster's value");
@@ -164,6 +205,7 @@ public final class ConfigCommand extends Group {
         protected int run(final BlockingOperator operator) {
             final ConfigKey key = key();
             final PoolRow pool = pool(operator);
+            previewRule(operator, pool, value);
             final Outcome outcome =
                     pool == null ? operator.configure(key, value) : operator.configurePool(pool.pool(), key, value);
             final String suggestion = ClusterSetting.suggestWithUnit(key, text);

@@ -194,15 +194,31 @@ class SurvivalSpaceTest {
         allocate(CODE, 1);
         report(99, 99, 99, 99, 99, 99, 99, 99, 99);
         site.run("{'command':'removeChunk','chunk':7}");
+        moveOffChunk7();
+
+        final String obstacle = "finds no destination in rack z/r3, and SURVIVE_LOSS_OF = RACK allows none elsewhere";
+        assertThat(flat(site.health())).contains("REMOVAL_STUCK", obstacle, "add a node in the failure domain");
+        assertThat(flat(BalancePage.of(site.queries).text(OutputStyle.PLAIN))).contains(obstacle);
+    }
+
+    @Test
+    void shouldExplainAMoveForWhichItsRackHasNoNode() {
+        addRacks(200, 200);
+        addNodes("r3", 200, 200);
+        requireRack();
+        allocate(CODE, 1);
+        report(20, 20, 20, 20, 20, 20, 30, 30);
+        site.run("{'command':'removeChunk','chunk':7}");
+        moveOffChunk7();
+
+        assertThat(flat(site.health())).contains("finds no destination in rack z/r3");
+    }
+
+    private void moveOffChunk7() {
         site.runUnchecked(
                 "{'command':'reserveForReposition','em':21,'version':3,'kind':'MIGRATE','takesSlots':true,'items':"
                         + "[{'tier':'CAPACITY'," + CODE
                         + ",'segmentBytes':1073741824,'sources':[1,2,4,5,8],'replace':7}]}");
-
-        final String obstacle = "finds no destination in rack z/r3, and SURVIVE_LOSS_OF = RACK allows none elsewhere";
-        assertThat(flat(site.health()))
-                .contains("REMOVAL_STUCK", obstacle, "add a disk or a node in the failure domain");
-        assertThat(flat(BalancePage.of(site.queries).text(OutputStyle.PLAIN))).contains(obstacle);
     }
 
     @Test
