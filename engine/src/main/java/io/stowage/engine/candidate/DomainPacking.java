@@ -78,14 +78,14 @@ public final class DomainPacking {
     /**
      * Estimates how many extents placement fits. That can be fewer than {@link #best}, because it prefers the best
      * spread: it puts one segment in each domain while that is possible, then two, and so on up to {@code tolerance}.
-     * The count of the first such phase is exact. Later ones assume that a domain's hosts were filled evenly.
+     * The count of the first such phase is exact. Later ones assume that a domain's hosts all took the same number.
      */
     public long extents(final int width, final int tolerance) {
         System.arraycopy(freeSegments, 0, remaining, 0, hosts);
         long extents = 0;
         for (int perDomain = 1; perDomain <= tolerance; perDomain++) {
             final long fitting = fitting(remaining, width, perDomain);
-            for (int domain = 0; domain < domains && fitting > 0; domain++) {
+            for (int domain = 0; domain < domains && fitting > 0 && perDomain < tolerance; domain++) {
                 consume(domain, perDomain * fitting, fitting);
             }
             extents += fitting;
@@ -126,32 +126,27 @@ public final class DomainPacking {
     }
 
     /**
-     * Takes up to {@code segments} from a domain's hosts in proportion to their free space, but at most {@code perHost}
-     * from each. It rounds up, so that the estimate errs low.
+     * Takes {@code segments} from a domain, or as many as it has with at most {@code perHost} from each host. All hosts
+     * give the same number while they have space. Placement draws by capacity and so spares the small ones, which leaves
+     * more usable space than this.
      */
     private void consume(final int domain, final long segments, final long perHost) {
-        final double share = consumedShare(domain, segments, perHost);
-        for (int host = firstHost(domain); host < domainEnds[domain]; host++) {
-            remaining[host] -= Math.min(Math.min(perHost, remaining[host]), (long) Math.ceil(share * remaining[host]));
-        }
-    }
-
-    private double consumedShare(final int domain, final long segments, final long perHost) {
-        double share = 0;
-        while (share < 1) {
-            long ofLimitedHosts = 0;
-            long freeOnOthers = 0;
+        long least = 0;
+        long most = perHost;
+        while (least < most) {
+            final long tried = (least + most) / 2;
+            long taken = 0;
             for (int host = firstHost(domain); host < domainEnds[domain]; host++) {
-                final boolean isLimited = share * remaining[host] >= perHost;
-                ofLimitedHosts += isLimited ? perHost : 0;
-                freeOnOthers += isLimited ? 0 : remaining[host];
+                taken += Math.min(remaining[host], tried);
             }
-            final double next = freeOnOthers == 0 ? 1 : (double) (segments - ofLimitedHosts) / freeOnOthers;
-            if (next <= share) {
-                return share;
+            if (taken >= segments) {
+                most = tried;
+            } else {
+                least = tried + 1;
             }
-            share = next;
         }
-        return 1;
+        for (int host = firstHost(domain); host < domainEnds[domain]; host++) {
+            remaining[host] -= Math.min(remaining[host], least);
+        }
     }
 }

@@ -138,6 +138,7 @@ public final class FeatureLevel {
      *   <li>A daemon that registers in the operator's role, as it may over HTTPS, also claims its chunk.
      *   <li>A chunk's unmeasured new thin bytes are capped at its nominal thin bytes plus one extent.
      *   <li>The copies of each node are limited by its link's speed, and by the operator's cap.
+     *   <li>A pool's data can be required to survive the loss of a failure domain. Granted layouts are recorded.
      *   <li>A pool can override some cluster settings.
      * </ul>
      */

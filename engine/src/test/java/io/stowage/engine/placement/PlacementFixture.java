@@ -322,6 +322,21 @@ final class PlacementFixture implements AutoCloseable {
         return rejected;
     }
 
+    /** Returns for how many such extents an extent manager may prefetch placements. */
+    long allowance(final AllocationSpec extent, final long segmentBytes) {
+        return query(
+                        new PrefetchQueryEncoder(),
+                        query -> query.segmentBytes(segmentBytes)
+                                .pool(0)
+                                .segments((short) extent.segments())
+                                .ecData((short) extent.data())
+                                .tier(Tier.CAPACITY)
+                                .provision(Provision.THICK)
+                                .priority(Priority.NORMAL),
+                        new PrefetchReplyDecoder())
+                .extents();
+    }
+
     /** Returns the free space for new data that the first pool shows. */
     long newBytes() {
         return query(new HeadroomQueryEncoder(), query -> query.after(0).pageSize(0), new HeadroomReplyDecoder())

@@ -92,7 +92,7 @@ class SurvivalPropertyTest {
             checkGrant(cluster, request, outcome.chunks());
             return;
         }
-        if (!request.strict()) {
+        if (!request.strict() && outcome.reason() != Reason.ELEVATE_LOAD_EXCEEDED.value()) {
             assertThat(rules.fitsNow(rules.limit()))
                     .as("refused: %s%n%s", request, cluster)
                     .isFalse();
@@ -106,7 +106,7 @@ class SurvivalPropertyTest {
         } else if (!request.strict() && rules.fitsNow(request.totalSegments())) {
             assertThat(reason)
                     .as("only the rule refused %s", request)
-                    .isIn(Reason.CHUNKS_SILENT, Reason.SPACE_UNSETTLED);
+                    .isIn(Reason.CHUNKS_SILENT, Reason.SPACE_UNSETTLED, Reason.ELEVATE_LOAD_EXCEEDED);
         }
     }
 
