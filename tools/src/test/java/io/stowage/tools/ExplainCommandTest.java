@@ -121,6 +121,15 @@ class ExplainCommandTest {
     }
 
     @Test
+    void shouldNameTheSurvivalRuleAndTheFullRack() throws IOException {
+        final String rule = set("SURVIVE_LOSS_OF", 3);
+
+        assertMatchesGoldenFile(
+                "survival-rack-full", NEWEST_LEVEL + small() + FILLED + rule + reserve(1, item(2, 1, 16, "")));
+        assertMatchesGoldenFile("survival-impossible", NEWEST_LEVEL + small() + rule + reserve(1, item(1, 1, 16, "")));
+    }
+
+    @Test
     void shouldExplainThePlacementOfEachSegment() throws IOException {
         assertMatchesGoldenFile(
                 "granted", cluster(4, GIB) + reserve(1, item(3, 5, 16, "")) + reserve(2, item(3, 1, 16, "")));

@@ -168,7 +168,7 @@ final class StowageRun implements AutoCloseable {
         }
     }
 
-    /** Frees the engine. The keepers hold only heap memory, and closing them would wait for a clock that stands still. */
+    /** Frees the engine. The keepers hold only heap memory, and closing them would wait for a stopped clock. */
     @Override
     public void close() {
         server.close();

@@ -24,6 +24,8 @@ import io.stowage.engine.explain.Explanation.Headroom;
 import io.stowage.engine.explain.Explanation.Item;
 import io.stowage.engine.explain.Explanation.Segment;
 import io.stowage.engine.explain.Explanation.Step;
+import io.stowage.engine.explain.Explanation.Survival;
+import io.stowage.engine.placement.DomainLimit;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
 import io.stowage.engine.placement.PlacementTrace;
@@ -77,6 +79,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
     private long segmentBytes;
     private int lowestLevel;
     private int segmentsApart;
+    private @Nullable Survival survival;
     private @Nullable Funnel funnel;
     private @Nullable Headroom headroom;
     private ResultCode result = ResultCode.NULL_VAL;
@@ -141,7 +144,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
 
     private void endExtent() {
         if (!segments.isEmpty()) {
-            extents.add(new Extent(lowestLevel, segmentsApart, List.copyOf(segments)));
+            extents.add(new Extent(lowestLevel, segmentsApart, List.copyOf(segments), survival));
             segments.clear();
         }
     }
@@ -180,6 +183,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
     public void onChosen(final int chunk, final boolean preferred) {
         lowestLevel = placement.lowestLevel();
         segmentsApart = placement.segmentsApart();
+        survival = placement.survival().applies() ? survival(placement.survival(), chunk == RowTable.NONE) : null;
         final int group = steps.isEmpty() ? GROUP_TIGHT : steps.getLast().group();
         final Group members = new Group(chunk);
         final boolean detailed = extents.size() == detailedExtent && chunk != RowTable.NONE;
@@ -199,6 +203,16 @@ public final class Explainer implements PlacementTrace, ReplySink {
         steps.clear();
         drawn.clear();
         drawnPositions.clear();
+    }
+
+    private Survival survival(final DomainLimit limit, final boolean isRefused) {
+        final int full = isRefused ? limit.chunkOfFullDomain() : RowTable.NONE;
+        return new Survival(
+                limit.rule(),
+                limit.tolerance(),
+                limit.perDomain(),
+                limit.domains(),
+                full == RowTable.NONE ? null : names.place(full, SpaceClass.tier(spaceClass)));
     }
 
     /** Collects the candidates from which a chunk was chosen. */

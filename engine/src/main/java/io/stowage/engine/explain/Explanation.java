@@ -9,6 +9,7 @@ import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.state.CopyLimit;
@@ -282,8 +283,28 @@ public record Explanation(
      *     its own failure domain; above NODE only with strict spread.
      * @param segmentsApart the number of new segments that each need their own domain of that level.
      * @param segments the segments in order; if no chunk was found, the last one has none.
+     * @param survival null if the pool has no survival rule.
      */
-    public record Extent(int lowestLevel, int segmentsApart, List<Segment> segments) {}
+    public record Extent(
+            int lowestLevel,
+            int segmentsApart,
+            List<Segment> segments,
+            @Nullable Survival survival) {}
+
+    /**
+     * How the pool's survival rule applied to an extent.
+     *
+     * @param tolerance the most segments in one domain with which the extent meets the rule.
+     * @param perDomain the most segments that placement allowed in one domain.
+     * @param domains the pool's number of such domains.
+     * @param full if the extent was refused, a chunk in the domain that most lacked space, if any.
+     */
+    public record Survival(
+            SurvivalRule rule,
+            int tolerance,
+            int perDomain,
+            int domains,
+            @Nullable Place full) {}
 
     /**
      * The outcome of one request item.

@@ -3,7 +3,6 @@ package io.stowage.engine.placement;
 import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.DomainPacking;
-import io.stowage.engine.candidate.PoolFill;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
@@ -31,20 +30,17 @@ final class CriticalDomains {
 
     static final int MAX_HOSTS = 2 * MAX_DOMAINS;
 
-    private static final int CACHE_ENTRIES = 16;
-
     private final ConfigTable config;
     private final ChunkTable chunks;
     private final SpaceLimits limits;
     private final CandidateIndex index;
     private final TopologyOrder order;
-    private final PoolFill fill;
     private final DomainCounts placed;
     private final DomainPacking packing;
     private final int[] hostStarts;
     private final Due[] dues = new Due[MAX_DOMAINS];
     private final int[] largeHostStarts = new int[MAX_HOSTS];
-    private final Unconstrained[] cache = new Unconstrained[CACHE_ENTRIES];
+    private final NothingDueCache cache;
     private PlacementRequest request = new PlacementRequest();
     private int level;
     private boolean areNodesApart;
@@ -53,7 +49,6 @@ final class CriticalDomains {
     private int dueDomains;
     private int largeHosts;
     private int segmentsLeft;
-    private int replacedEntry;
 
     /** The segments that are due in one domain. */
     private static final class Due {
@@ -66,18 +61,6 @@ final class CriticalDomains {
         private int leftOnLargeHosts;
     }
 
-    /**
-     * Records that nothing is due for a kind of request until the pool has changed by some amount. An entry only saves
-     * a scan that would have the same result, so decisions do not depend on the cache.
-     */
-    private static final class Unconstrained {
-        private long kind = -1;
-        private long segmentBytes;
-        private long stateChanges;
-        private long untilChurnBytes;
-        private int perDomain;
-    }
-
     /** Creates the guide. The caller counts the extent's segments in {@code placed}. */
     CriticalDomains(final Tables tables, final CandidateIndex index, final DomainCounts placed) {
         config = tables.config;
@@ -86,11 +69,10 @@ final class CriticalDomains {
         this.index = index;
         this.placed = placed;
         order = index.order();
-        fill = index.fill();
+        cache = new NothingDueCache(index.fill());
         packing = new DomainPacking(chunks.capacity());
         hostStarts = new int[chunks.capacity()];
         Arrays.setAll(dues, i -> new Due());
-        Arrays.setAll(cache, i -> new Unconstrained());
     }
 
     /** Finds the due segments of the next extent, which must fit with {@code tolerance} segments in a domain. */
@@ -100,9 +82,8 @@ final class CriticalDomains {
         areNodesApart = RebuildHeadroom.nodesApart(config);
         dueDomains = 0;
         largeHosts = 0;
-        final Unconstrained entry = cacheEntry();
-        if (isCurrent(entry)) {
-            perDomain = entry.perDomain;
+        perDomain = cache.perDomain(newRequest, topologyLevel, areNodesApart);
+        if (perDomain != NothingDueCache.UNKNOWN) {
             fitting = Long.MAX_VALUE;
             return;
         }
@@ -119,7 +100,9 @@ final class CriticalDomains {
             // The limit for each domain enforces this by itself.
             dueDomains = 0;
         }
-        remember(entry);
+        // With more domains than g needs, a single freed segment could allow a smaller g.
+        final boolean isLeast = (perDomain - 1) * packing.domains() < request.width();
+        cache.remember(newRequest, perDomain, isLeast && dueDomains == 0 ? stableSegments() : 0);
     }
 
     private void measure() {
@@ -258,51 +241,11 @@ final class CriticalDomains {
 
     /** Makes the next {@link #find} scan the pool, so that {@link #fitting} is exact. */
     void forget() {
-        for (final Unconstrained entry : cache) {
-            entry.kind = -1;
-        }
+        cache.clear();
     }
 
     private int endOfHost(final int start) {
         return areNodesApart ? order.end(start, TopologyOrder.NODE) : start + 1;
-    }
-
-    private Unconstrained cacheEntry() {
-        for (final Unconstrained entry : cache) {
-            if (entry.kind == kind() && entry.segmentBytes == request.segmentBytes()) {
-                return entry;
-            }
-        }
-        replacedEntry = (replacedEntry + 1) % CACHE_ENTRIES;
-        final Unconstrained entry = cache[replacedEntry];
-        entry.kind = kind();
-        entry.segmentBytes = request.segmentBytes();
-        entry.untilChurnBytes = 0;
-        return entry;
-    }
-
-    private long kind() {
-        final long layout = (request.pool() * 64L + request.width()) * 64L + request.dataSegments();
-        return ((layout * 64L + request.limitedClass()) * 4L + level) * 2L + (areNodesApart ? 1 : 0);
-    }
-
-    private boolean isCurrent(final Unconstrained entry) {
-        return request.excludedCount() == 0
-                && entry.stateChanges == fill.stateChanges()
-                && churnBytes() < entry.untilChurnBytes;
-    }
-
-    private long churnBytes() {
-        return fill.churnBytes(request.pool() * SpaceClass.TIERS + SpaceClass.tier(request.spaceClass()));
-    }
-
-    private void remember(final Unconstrained entry) {
-        // With more domains than g needs, a single freed segment could allow a smaller g.
-        final boolean isLeast = (perDomain - 1) * packing.domains() < request.width();
-        final long segments = isLeast && dueDomains == 0 && request.excludedCount() == 0 ? stableSegments() : 0;
-        entry.stateChanges = fill.stateChanges();
-        entry.untilChurnBytes = churnBytes() + segments * Math.min(request.segmentBytes(), fill.extentBytes());
-        entry.perDomain = perDomain;
     }
 
     /**

@@ -78,7 +78,7 @@ public final class RebuildObservations {
         Arrays.setAll(byRow, row -> new Observed());
     }
 
-    /** Returns the observations of the extent manager in this row. They begin anew if it has restarted or is another one. */
+    /** Returns the observations of the extent manager in this row. They are reset if it has restarted or is another one. */
     public Observed of(final int row) {
         final Observed observed = byRow[row];
         if (observed.em != ems.id(row) || observed.incarnation != ems.incarnation(row)) {

@@ -6,6 +6,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.Outcome;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Provision;
@@ -49,6 +50,10 @@ record RefusalText(
         final String explainHint = outcome.position() > 0
                 ? "; for details, run 'stowage explain --position " + outcome.position() + "' on the server's machine"
                 : "";
+        if (item.reason() == Reason.SURVIVAL_DOMAIN_FULL) {
+            return item.result() + ": " + item.message() + location(item.fullDomainNode()) + allOrNone(item, granted)
+                    + explainHint;
+        }
         if (item.isPrioritizedShareReached()) {
             return item.result() + ": " + item.message() + allOrNone(item, granted) + explainHint;
         }
@@ -88,6 +93,11 @@ record RefusalText(
                         ? ResultText.of(item.result(), item.reason(), 0, 0)
                         : SettingText.of(operator).withValues(remedy, List.of(poolId())) + allOrNone(item, granted))
                 + explainHint;
+    }
+
+    private String location(final int nodeId) {
+        final NodeRow node = Fleet.of(operator).node(nodeId);
+        return node == null ? "" : " (node " + nodeId + " is in rack " + node.rack() + " of zone " + node.zone() + ")";
     }
 
     private String spaceNeeded(final List<ConfigRow> config, final AllocatedItem item) {

@@ -6,6 +6,7 @@ import io.stowage.common.explain.ChoiceExplanation;
 import io.stowage.common.explain.Phrases;
 import io.stowage.common.explain.RefusalExplanation;
 import io.stowage.common.explain.Remedies;
+import io.stowage.common.explain.SurvivalExplanation;
 import io.stowage.common.text.Text;
 import io.stowage.engine.explain.Explanation;
 import io.stowage.engine.explain.Explanation.Asked;
@@ -16,6 +17,7 @@ import io.stowage.engine.explain.Explanation.Headroom;
 import io.stowage.engine.explain.Explanation.Item;
 import io.stowage.engine.explain.Explanation.Segment;
 import io.stowage.engine.explain.Explanation.Slots;
+import io.stowage.engine.explain.Explanation.Survival;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Table;
 import java.time.Instant;
@@ -111,9 +113,10 @@ final class ExplanationText {
         line("result    ", result(item));
         final Funnel funnel = item.funnel();
         if (funnel != null) {
-            line("chunks    ", funnel(item.asked(), funnel) + slots(item.slots()));
+            line("chunks    ", funnel(item, funnel) + slots(item.slots()));
             writeHeadroom(item.headroom());
         }
+        writeRule(item);
         if (item.result() != ResultCode.OK) {
             String lead = "missing   ";
             for (final String sentence : RefusalExplanation.of(explanation, item)) {
@@ -143,14 +146,16 @@ final class ExplanationText {
         };
     }
 
-    private String funnel(final Asked requested, final Funnel f) {
+    private String funnel(final Item item, final Funnel f) {
+        final Asked requested = item.asked();
+        final String separate = SurvivalExplanation.of(item) == null
+                ? " neither excluded nor on a host of the extent"
+                : " that the request and the rule allow";
         return Text.count(f.registered()) + " registered, " + Text.count(f.inPool()) + " in the pool, "
                 + Text.count(f.inUse()) + " in use, " + Text.count(f.healthy()) + " healthy, "
                 + Text.count(f.notIsolated()) + " not isolated, " + Text.count(f.tier()) + " with the tier, "
                 + Text.count(f.space()) + " with space for " + Text.bytes(requested.segmentBytes())
-                + (f.spread() == f.space()
-                        ? ""
-                        : ", " + Text.count(f.spread()) + " neither excluded nor on a host of the extent")
+                + (f.spread() == f.space() ? "" : ", " + Text.count(f.spread()) + separate)
                 + (f.spread() == 0
                         ? ""
                         : ": on " + Text.count(f.nodes(), "node") + " in " + Text.count(f.racks(), "rack") + " in "
@@ -171,6 +176,21 @@ final class ExplanationText {
                     "new data may use " + Text.bytes(headroom.leftBytes()) + ", leaving "
                             + Text.bytes(headroom.keptBytes()) + " for rebuilds" + Phrases.loss(headroom));
         }
+    }
+
+    /** Describes the rule for the extent that is shown in full or, if the item was refused, for the one that failed. */
+    private void writeRule(final Item item) {
+        final Survival survival =
+                item.result() == ResultCode.OK && !item.extents().isEmpty()
+                        ? item.extents().get(shownExtent(item)).survival()
+                        : SurvivalExplanation.of(item);
+        if (survival != null) {
+            line("rule      ", SurvivalExplanation.rule(survival));
+        }
+    }
+
+    private int shownExtent(final Item item) {
+        return extent < item.extents().size() ? (int) Math.max(0, extent) : 0;
     }
 
     private void writeRemedies(final Item item) {
@@ -195,7 +215,7 @@ final class ExplanationText {
         }
         final boolean isGranted = item.granted() > 0;
         if (isGranted || extent != NO_EXTENT) {
-            final int shown = extent < all.size() ? (int) Math.max(0, extent) : 0;
+            final int shown = shownExtent(item);
             writeExtent(item, all.get(shown), shown);
         }
         if (!isGranted) {

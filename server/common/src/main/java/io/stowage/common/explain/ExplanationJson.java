@@ -12,6 +12,7 @@ import io.stowage.engine.explain.Explanation.Headroom;
 import io.stowage.engine.explain.Explanation.Item;
 import io.stowage.engine.explain.Explanation.Segment;
 import io.stowage.engine.explain.Explanation.Slots;
+import io.stowage.engine.explain.Explanation.Survival;
 import io.stowage.engine.placement.PlacementTrace;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,6 +96,7 @@ public final class ExplanationJson {
                                         "lossRebuiltBytes", h.rebuiltBytes(),
                                         "lossMissingBytes", h.missingBytes(),
                                         "largest", h.largest() == null ? null : Phrases.domain(h.level(), h.largest())),
+                "survival", survival(SurvivalExplanation.of(item)),
                 "missing", item.result() == ResultCode.OK ? List.of() : RefusalExplanation.of(explanation, item),
                 "waysOut",
                         i == itemIndex
@@ -104,6 +106,16 @@ public final class ExplanationJson {
                                 : List.of(),
                 "sources", item.sources(),
                 "slots", item.slots() == null ? null : slots(item.slots()));
+    }
+
+    private static @Nullable Map<String, @Nullable Object> survival(final @Nullable Survival s) {
+        return s == null
+                ? null
+                : Json.object(
+                        "rule", s.rule(),
+                        "tolerance", s.tolerance(),
+                        "perDomain", s.perDomain(),
+                        "fullDomain", SurvivalExplanation.fullDomain(s));
     }
 
     private static Map<String, @Nullable Object> request(final Asked a) {

@@ -41,6 +41,9 @@ public final class RefusalExplanation {
             case CHUNKS_SILENT, SPACE_UNSETTLED -> transientRefusal(explanation, item);
             case SPREAD_AWAITED, LOCAL_NODE_UNAVAILABLE, LOCALITY_SUSPENDED, REPLICA_IS_LOCAL ->
                 List.of(ResultText.of(item.result(), item.reason(), 0, 0));
+            case SURVIVAL_DOMAIN_FULL, SURVIVAL_IMPOSSIBLE ->
+                List.of(SurvivalExplanation.refusal(
+                        item.reason(), Objects.requireNonNull(SurvivalExplanation.of(item), "placement was tried")));
             case SOURCES_SILENT, SOURCES_LOST -> tooFewSources(item);
             case UNKNOWN_POOL ->
                 List.of("there is no pool " + request.pool() + "; the pools are " + Phrases.list(explanation.pools()));

@@ -5,6 +5,7 @@ import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.wire.Refusals;
 import io.stowage.common.text.Text;
 import io.stowage.engine.candidate.RebuildHeadroom;
@@ -15,6 +16,7 @@ import io.stowage.engine.explain.Explanation.Funnel;
 import io.stowage.engine.explain.Explanation.HeldBack;
 import io.stowage.engine.explain.Explanation.Item;
 import io.stowage.engine.explain.Explanation.Place;
+import io.stowage.engine.explain.Explanation.Survival;
 import io.stowage.engine.state.CopyLimit;
 import io.stowage.server.health.SettingText;
 import java.util.ArrayList;
@@ -296,6 +298,9 @@ public final class Remedies {
         }
         final Place reference = funnel.largest();
         final long bytes = capacityFor(reference == null ? 0 : reference.capacityBytes());
+        if (moreInTheFullDomain(bytes)) {
+            return;
+        }
         final int level = levelOfAddedChunks();
         if (level == TopologyOrder.ZONE && moreInAZone(reference, bytes)) {
             return;
@@ -308,6 +313,31 @@ public final class Remedies {
                             + where(level, count, reference),
                     ""));
         }
+    }
+
+    /** Suggests adding nodes to the rack or zone whose lack of space the survival rule names, if that is enough. */
+    private boolean moreInTheFullDomain(final long bytes) {
+        final Survival survival = SurvivalExplanation.of(item);
+        final Place full = survival == null ? null : survival.full();
+        if (survival == null
+                || full == null
+                || item.reason() != Reason.SURVIVAL_DOMAIN_FULL
+                || levelOf(survival) < TopologyOrder.RACK) {
+            return false;
+        }
+        final int count = fewest(chunks ->
+                trial.grantsAfter(t -> add(t, chunks, TopologyOrder.NODE, full, bytes), explanation, itemIndex));
+        if (count > 0) {
+            remedies.add(new Remedy(
+                    "adding " + Text.count(count, "node") + " with a chunk of " + Text.bytes(bytes) + " to "
+                            + SurvivalExplanation.fullDomain(survival),
+                    ""));
+        }
+        return count > 0;
+    }
+
+    private static int levelOf(final Survival survival) {
+        return survival.rule().value() - SurvivalRule.NODE.value();
     }
 
     /**
@@ -339,6 +369,11 @@ public final class Remedies {
                 && item.headroom() != null
                 && item.headroom().level() == RebuildHeadroom.Level.RACK) {
             return TopologyOrder.RACK;
+        }
+        final Survival survival = SurvivalExplanation.of(item);
+        if (survival != null
+                && (item.reason() == Reason.SURVIVAL_DOMAIN_FULL || item.reason() == Reason.SURVIVAL_IMPOSSIBLE)) {
+            return levelOf(survival);
         }
         return item.extents().isEmpty()
                 ? TopologyOrder.NODE
