@@ -22,7 +22,7 @@ final class PoolConfigQueries {
     private final PoolConfigTable overrides;
     private final Replies replies;
     private final Page page = new Page();
-    private final IntPredicate isOverridden = pair -> value(pair) != PoolConfigTable.NO_OVERRIDE;
+    private final IntPredicate isOverridden = this::isOverridden;
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[Names.LENGTH]);
     private final PoolConfigQueryDecoder query = new PoolConfigQueryDecoder();
     private final PoolConfigReplyEncoder reply = new PoolConfigReplyEncoder();
@@ -45,7 +45,7 @@ final class PoolConfigQueries {
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
         final PoolConfigReplyEncoder.RowsEncoder rows = reply.next(page.next()).rowsCount(page.count());
         for (int pair = page.first(), left = page.count(); left > 0; pair++) {
-            if (isOverridden.test(pair)) {
+            if (isOverridden(pair)) {
                 pools.copyName(pair / SETTINGS, name, 0);
                 rows.next()
                         .value(value(pair))
@@ -56,6 +56,10 @@ final class PoolConfigQueries {
             }
         }
         replies.send(command, reply.encodedLength());
+    }
+
+    private boolean isOverridden(final int pair) {
+        return value(pair) != PoolConfigTable.NO_OVERRIDE;
     }
 
     private long value(final int pair) {

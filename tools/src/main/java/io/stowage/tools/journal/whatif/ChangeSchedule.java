@@ -69,7 +69,7 @@ final class ChangeSchedule {
                         .ifPresent(pool -> commands.add(encode(change, pool)));
             }
         }
-        return commands;
+        return List.copyOf(commands);
     }
 
     /** Throws if a change never became possible, because the comparison would then claim that it has no effect. */
