@@ -182,6 +182,25 @@ class SurvivalRuleCommandsTest {
         }
     }
 
+    @Test
+    void shouldPlanWithTheLayoutInUse() {
+        try (KeeperFleet fleet = new KeeperFleet(server, "r1", "r1", "r1", "r2", "r2", "r2", "r3")) {
+            allocate(fleet, 1, 3);
+            server.run("config", "set", "SURVIVE_LOSS_OF", "RACK", "--pool", "default")
+                    .text();
+            final long ofReplicas = newBytes();
+
+            server.run("alloc", "--ec", "2+1").text();
+
+            assertThat(server.run("plan", "--json")
+                            .json()
+                            .at("/today/0/newBytes")
+                            .asLong())
+                    .isEqualTo(newBytes())
+                    .isLessThan(ofReplicas * 2 / 3);
+        }
+    }
+
     /** Allocates extents, and waits until the space and spread reports cover all that the fleet has. */
     private void allocate(final KeeperFleet fleet, final int count, final int replicas) {
         fleet.allocate(count, replicas);
