@@ -1,7 +1,6 @@
 package io.stowage.planner.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.engine.Limits;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -40,6 +40,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("sized")
 class SurvivalPlanOracleTest {
     private static final int SEEDS = Boolean.getBoolean("tests.long") ? 600 : 30;
+
+    /** Seeds with a drain that only the rule blocks, which is rare. */
+    private static final long[] BLOCKED_BY_THE_RULE = {77, 351, 359};
+
     private static final Format FORMAT = Format.TABLE_OF_FREE;
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final Tally TALLY = new Tally();
@@ -49,7 +53,10 @@ class SurvivalPlanOracleTest {
 
     static LongStream seeds() {
         final Long only = Long.getLong("tests.seed");
-        return only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only);
+        return only == null
+                ? LongStream.concat(LongStream.rangeClosed(1, SEEDS), LongStream.of(BLOCKED_BY_THE_RULE))
+                        .distinct()
+                : LongStream.of(only);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -76,9 +83,10 @@ class SurvivalPlanOracleTest {
             final long granted = grantedBytes(cluster, scheme, SurvivalRule.RACK);
             final long margin =
                     cluster.drives().stream().mapToLong(Drive::sizeBytes).sum() / 100;
+            // The figure is an estimate that errs low once extents have several segments in a rack.
             assertThat(answer.today().path("newBytes").asLong())
                     .as("free space for %s on %s", scheme, cluster.drives())
-                    .isCloseTo(granted, within(margin));
+                    .isBetween(granted - 2 * margin, granted + margin);
             if (grantedBytes(cluster, scheme, SurvivalRule.NONE) > granted + 2 * margin) {
                 TALLY.count(granted == 0 ? "all refused" : "space stranded");
             }
@@ -115,22 +123,30 @@ class SurvivalPlanOracleTest {
                 .filter(drive -> !drive.node().equals(node))
                 .toList();
         final boolean fits = answer.fit() == SpaceCheck.Answer.FITS;
-        assertThat(fits(cluster, remaining, fits ? 0.97 : 1.03))
+        assertThat(fits(cluster, remaining, Drive::rack, fits ? 0.97 : 1.03))
                 .as(answer.verdict())
                 .isEqualTo(fits);
-        TALLY.count(fits ? "fits" : answer.verdict().contains("SURVIVE_LOSS_OF") ? "blocked by the rule" : "blocked");
+        final boolean isByRule = !fits && fits(cluster, remaining, Drive::node, 1.03);
+        if (isByRule) {
+            assertThat(answer.verdict()).contains("to meet SURVIVE_LOSS_OF = RACK");
+        }
+        TALLY.count(fits ? "fits" : isByRule ? "blocked by the rule" : "blocked");
     }
 
-    /** A node holds at most one segment of each extent, and a rack at most as many as the extent can lose. */
-    private static boolean fits(final KnownCluster cluster, final List<Drive> drives, final double scale) {
+    /** A node holds at most one segment of each extent, and a domain at most as many as the extent can lose. */
+    private static boolean fits(
+            final KnownCluster cluster,
+            final List<Drive> drives,
+            final Function<Drive, Object> domain,
+            final double scale) {
         final Scheme scheme = cluster.extents().getFirst().scheme();
         final double oneOfEach = scale
                 * cluster.extents().stream().mapToDouble(Extent::segmentBytes).sum();
         double segments = 0;
-        for (final List<Drive> rack : KnownCluster.grouped(drives, Drive::rack)) {
+        for (final List<Drive> together : KnownCluster.grouped(drives, domain)) {
             segments += Math.min(
                     scheme.tolerated(),
-                    KnownCluster.grouped(rack, Drive::node).stream()
+                    KnownCluster.grouped(together, Drive::node).stream()
                             .mapToDouble(own -> Math.min(
                                     1,
                                     0.99
