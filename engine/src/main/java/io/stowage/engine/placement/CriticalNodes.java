@@ -204,10 +204,15 @@ final class CriticalNodes {
      * {@link #find} first.
      */
     boolean mayHaveBeenCritical(final int position) {
-        final int tier = SpaceClass.tier(request.spaceClass());
         final int start = separationLevel == CHUNKS ? position : order.start(position, separationLevel);
+        return mayHaveBeenCritical(start, end(start), 1);
+    }
+
+    /** Returns the same for any range of positions, such as a rack, of which an extent may use several segments. */
+    boolean mayHaveBeenCritical(final int start, final int end, final int segmentsPerExtent) {
+        final int tier = SpaceClass.tier(request.spaceClass());
         long segments = 0;
-        for (int each = start; each < end(start); each++) {
+        for (int each = start; each < end; each++) {
             final int chunk = order.chunk(each);
             if (index.isEligible(chunk) && chunks.offers(chunk, tier)) {
                 final long free = limits.freeBytes(chunk, request.limitedClass(), request.protects())
@@ -217,7 +222,7 @@ final class CriticalNodes {
                 segments += Math.max(0, free) / request.segmentBytes();
             }
         }
-        return fittingExtents > 0 && segments >= fittingExtents;
+        return fittingExtents > 0 && segments / segmentsPerExtent >= fittingExtents;
     }
 
     /** Lowers the number of extents that {@link #mayHaveBeenCritical} assumes to fit, because of the survival rule. */

@@ -169,14 +169,22 @@ public final class PlacementCheck {
     }
 
     /**
-     * Returns whether the survival rule lets a segment move between two positions. One whose domain holds no more than
-     * a new extent would stays in it, because it may have been due there.
+     * Returns how many segments another domain of the survival rule may hold at most after it has taken the one at
+     * {@code from}. That is 0 if the segment may have been due in its domain, so that placement had no choice.
      */
-    private boolean mayChangeDomain(final int from, final int to) {
-        if (!survival.applies() || order.start(from, survival.level()) == order.start(to, survival.level())) {
-            return true;
+    private int limitElsewhere(final int from) {
+        if (inDomains.at(from) > perDomain) {
+            return survival.limit();
         }
-        return inDomains.at(from) > perDomain && inDomains.at(to) < survival.limit();
+        final int start = order.start(from, survival.level());
+        return critical.mayHaveBeenCritical(start, order.end(start, survival.level()), perDomain) ? 0 : perDomain;
+    }
+
+    /** Returns whether the survival rule lets a segment move between two positions. */
+    private boolean mayMove(final int from, final int to, final int limitElsewhere) {
+        return !survival.applies()
+                || order.start(from, survival.level()) == order.start(to, survival.level())
+                || inDomains.at(to) < limitElsewhere;
     }
 
     private boolean isUsable(final int chunk) {
@@ -289,10 +297,11 @@ public final class PlacementCheck {
             return false;
         }
         final boolean keepsHost = mayHaveBeenCritical(position);
+        final int limitElsewhere = survival.applies() ? limitElsewhere(position) : 0;
         for (int at = region.first(); at != RowTable.NONE; at = region.next(at)) {
             if (isCandidate(at, belowHighWater)
                     && tables.disks.score(order.chunk(at)) > aboveScore
-                    && mayChangeDomain(position, at)
+                    && mayMove(position, at, limitElsewhere)
                     && (!keepsHost || isSameHost(at, position))) {
                 return true;
             }

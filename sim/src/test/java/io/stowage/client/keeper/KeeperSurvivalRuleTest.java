@@ -257,6 +257,22 @@ class KeeperSurvivalRuleTest {
         assertThat(cluster.changes).hasSize(changes);
     }
 
+    @Test
+    void shouldSpreadAStockBetterThanTheRuleDemandsWhenARackReturns() {
+        store.enablePrefetching();
+        List.of("a", "b", "c").forEach(rack -> addRack(rack, 4, 4_000));
+        require(SurvivalRule.NODE);
+        cluster.fill(1, THREE);
+        switchOff("c");
+        prefetch(THREE);
+
+        setUp("c", true);
+        store.runFor(10_000);
+
+        assertThat(store.keeper.stocks()).allMatch(stock -> stock.extents() > 0);
+        assertThat(cluster.allocate(THREE)).isCompletedWithValueMatching(extent -> mostInOneRack(extent) == 1);
+    }
+
     /** Adds three PERFORMANCE nodes in three racks, and three CAPACITY nodes in one. */
     private List<Long> fillAboveACapacityTierInOneRack(final ExtentPolicy policy) {
         for (final String rack : List.of("a", "b", "c")) {
