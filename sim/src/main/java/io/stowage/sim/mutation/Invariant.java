@@ -91,7 +91,9 @@ public enum Invariant {
     /** Tables without an identity: on an earlier or empty one, the keeper's own calls destroy no write. */
     S28,
     /** Managers without a keeper: the totals alone prevent a removal or stop that a wrong table would make unsafe. */
-    S29;
+    S29,
+    /** The survival rule: only an outage or a rebuild breaks it, and what does not meet it is counted and repaired. */
+    S30;
 
     /** Returns a runner of the kind of simulation that checks this invariant. */
     BiFunction<Long, Integer, String> runner() {

@@ -46,6 +46,8 @@ final class DataInvariant {
             return after.isPinned() ? "extent pinned" : "extent unpinned";
         } else if (before.kind().tier() != after.kind().tier()) {
             return after.kind().tier() == Tier.CAPACITY ? "extent sunk" : "extent elevated";
+        } else if (before.parts().size() != after.parts().size()) {
+            return "replica count changed";
         } else if (!before.kind().equals(after.kind())) {
             return "extent made thin";
         }

@@ -88,6 +88,9 @@ final class ExtentApplication {
         this.id = id;
         this.maxExtents = maxExtents;
         keeper = new SimulatedKeeper(world.below(Integer.MAX_VALUE), chunks, world::nowNs);
+        if (fleet.rules.areUsed()) {
+            keeper.applyReplicaCounts();
+        }
         volumes = new Volumes(world, fleet);
         prefetches = world.chance(500);
         version = ClientVersion.any(world);

@@ -49,9 +49,12 @@ record ExtentRecord(long id, ExtentKind kind, List<Part> parts, long stale, int 
             final int chunk = saved.segments().get(i).chunk();
             final boolean isStale = saved.segments().get(i).isStale();
             stale |= isStale ? 1L << i : 0;
-            if (old != null && old.chunk(i) == chunk && (isStale || !old.isStale(i))) {
-                parts.add(old.parts.get(i));
-                faults += isStale && !old.isStale(i) ? 1 : 0;
+            // A dropped replica shifts the later ones.
+            final int was =
+                    old == null ? -1 : old.parts.size() == saved.segments().size() ? i : old.indexOf(chunk);
+            if (old != null && was >= 0 && old.chunk(was) == chunk && (isStale || !old.isStale(was))) {
+                parts.add(old.parts.get(was));
+                faults += isStale && !old.isStale(was) ? 1 : 0;
             } else {
                 parts.add(new Part(chunk));
                 faults += oracle.chunk(chunk).isReachable() ? 0 : 1;

@@ -159,14 +159,14 @@ final class FleetOracle {
     }
 
     /**
-     * Rates a segment move as 1 (better), 0 or -1 (worse). The preferred {@code zone} should hold a majority of the
-     * extent's {@code width} segments, or one of two. If the other segments, on the chunks {@code siblings}, fall short
+     * Rates a segment move as 1 (better), 0 or -1 (worse). The preferred {@code zone} should hold {@code share} of the
+     * extent's segments. If the other segments, on the chunks {@code siblings}, fall short
      * of that, entering the zone rates 1 and leaving it -1. Every other move is rated by its spread over failure
      * domains, as in {@link #gain(List, int, int)}.
      */
-    int gain(final List<Integer> siblings, final int source, final int destination, final int zone, final int width) {
+    int gain(final List<Integer> siblings, final int source, final int destination, final int zone, final long share) {
         final boolean isShort =
-                siblings.stream().filter(id -> chunk(id).zone == zone).count() < (width == 2 ? 1 : width / 2 + 1);
+                siblings.stream().filter(id -> chunk(id).zone == zone).count() < share;
         final int inZone = Boolean.compare(chunk(destination).zone == zone, chunk(source).zone == zone);
         return isShort && inZone != 0 ? inZone : gain(siblings, source, destination);
     }

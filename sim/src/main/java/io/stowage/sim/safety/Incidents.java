@@ -74,6 +74,40 @@ final class Incidents {
         }
     }
 
+    /** Lowers replica counts while a chunk is isolated. Its replicas go first, unless the survival rule needs them. */
+    void dropReplicas() {
+        world.faults.add("replica counts lowered");
+        final int chunk = fleet.anyChunk();
+        fleet.submit("isolate", "'chunk':" + chunk + ",'on':true");
+        simulation.runFor(StockInvariant.RECHECK_MS, false);
+        ems.forEach(em -> em.volumes.lowerReplicaCounts());
+        simulation.runFor(REPORT_MS + 1_000, false);
+        fleet.submit("isolate", "'chunk':" + chunk + ",'on':false");
+    }
+
+    /**
+     * Fills one rack and switches off another while new extents are written, and then lets the cluster converge again.
+     * The full rack gets its space back only after that, so that the returned one must take the repairs.
+     */
+    void switchOffARackBesideAFullOne() {
+        world.faults.add("rack switched off beside a full one");
+        for (final ExtentApplication em : ems) {
+            List.copyOf(em.table().keySet()).stream()
+                    .filter(_ -> world.chance(500))
+                    .forEach(em::delete);
+        }
+        simulation.runFor(REPORT_MS, false);
+        final int full = fleet.anyChunk();
+        fleet.fillRack(full);
+        fleet.oracle().chunks().stream()
+                .filter(chunk -> !fleet.isInRackOf(full, chunk.id()))
+                .findFirst()
+                .ifPresent(chunk -> fleet.switchOffRack(chunk.id(), LOSS_MS));
+        simulation.runFor(LOSS_MS, true);
+        simulation.heal();
+        fleet.restoreSizes();
+    }
+
     private void run(final String name, final Runnable incident) {
         world.faults.add(name);
         incident.run();

@@ -7,8 +7,10 @@ import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.UsableSizeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.Health;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MoveGoal;
+import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.Tier;
@@ -55,6 +57,7 @@ final class MoveInvariant {
             int node,
             int zone,
             int width,
+            int tolerance,
             int source,
             int destination,
             List<Integer> siblings) {}
@@ -63,6 +66,8 @@ final class MoveInvariant {
 
     private final World world;
     private final BlockingQueries server;
+    private final PoolRules rules;
+    private final RuleInvariant ruleInvariant;
     private final ArrayDeque<Move> recent = new ArrayDeque<>();
 
     /** When each tier of a chunk last lacked space for two segments while that tier of its pool had segments to drain. */
@@ -70,9 +75,12 @@ final class MoveInvariant {
 
     private long restoredAtNs = -LEAVING_NS;
 
-    MoveInvariant(final World world, final BlockingQueries server) {
+    MoveInvariant(
+            final World world, final BlockingQueries server, final PoolRules rules, final RuleInvariant ruleInvariant) {
         this.world = world;
         this.server = server;
+        this.rules = rules;
+        this.ruleInvariant = ruleInvariant;
     }
 
     /**
@@ -123,6 +131,9 @@ final class MoveInvariant {
         recent.removeIf(move -> world.nowNs() - move.grantedAtNs > LEAVING_NS);
         for (int i = 0; i < moves.size(); i++) {
             final Move move = moves.get(i);
+            if (isMove(request)) {
+                ruleInvariant.onMove(move.siblings, move.source, move.destination, move.tolerance);
+            }
             final boolean isBound = (move.isForBalance ? !freesSpaceForDrain(move) : move.goal != MoveGoal.NONE)
                     && oracle.chunk(move.source).adminState() == AdminState.IN_USE;
             if (isBound && world.nowNs() - restoredAtNs >= LEAVING_NS) {
@@ -130,6 +141,13 @@ final class MoveInvariant {
             }
             recent.add(move);
         }
+    }
+
+    private static boolean isMove(final byte[] request) {
+        return new ReserveForRepositionDecoder()
+                        .wrapAndApplyHeader(new UnsafeBuffer(request), 0, new MessageHeaderDecoder())
+                        .kind()
+                == RepositionKind.MIGRATE;
     }
 
     /** Decodes a request to move or rebuild segments, with its reply, and returns the items that got a destination. */
@@ -152,6 +170,7 @@ final class MoveInvariant {
                     (int) item.localNode(),
                     (int) item.preferZone(),
                     Math.max(item.replicas(), item.ecData() + item.ecParity()),
+                    Math.max(item.replicas() - 1, item.ecParity()),
                     (int) item.replace(),
                     (int) answers.next().destination(),
                     new ArrayList<>());
@@ -166,7 +185,11 @@ final class MoveInvariant {
     }
 
     private void check(final Move move, final List<Move> later, final FleetOracle oracle) {
-        final int gain = oracle.gain(move.siblings, move.source, move.destination, move.zone, move.width);
+        if (move.goal == MoveGoal.SPREAD && servesRule(move, oracle)) {
+            world.seen.add("move granted for the rule");
+            return;
+        }
+        final int gain = oracle.gain(move.siblings, move.source, move.destination, move.zone, zoneShare(move, oracle));
         world.seen.add("move granted: " + (move.isForBalance ? "BALANCE" : move.goal));
         require(gain >= 0, move, "lowers the spread");
         final boolean hasOtherLocal =
@@ -198,6 +221,33 @@ final class MoveInvariant {
                 && server.disks(true).stream().noneMatch(disk -> disk.chunk() == move.source)) {
             require(fillPercent(move.source, move.tier, later, -1) >= KEPT_PERCENT, move, "evicts a local replica");
         }
+    }
+
+    /** Returns whether a move brings its extent closer to the survival rule, which outranks spread and high water. */
+    private boolean servesRule(final Move move, final FleetOracle oracle) {
+        final int level = rules.level(oracle.chunk(move.source).pool());
+        final int left = oracle.siblingsInDomain(move.siblings, move.source, level);
+        // The server lowers the tolerance by the segments that are stale or lost.
+        final long missing = move.width
+                - 1
+                - move.siblings.stream()
+                        .filter(id -> oracle.chunk(id).health() != Health.LOST)
+                        .count();
+        return level != 0
+                && left >= move.tolerance - missing
+                && oracle.siblingsInDomain(move.siblings, move.destination, level) < left;
+    }
+
+    /** Returns the segments that the preferred zone should hold: a majority, or one of two, if the rule allows that. */
+    private long zoneShare(final Move move, final FleetOracle oracle) {
+        final int pool = oracle.chunk(move.source).pool();
+        final int majority = move.width == 2 ? 1 : move.width / 2 + 1;
+        final long domains = oracle.chunks().stream()
+                .filter(chunk -> chunk.pool() == pool && chunk.zone() == move.zone)
+                .map(chunk -> chunk.domains().get(rules.level(pool)))
+                .distinct()
+                .count();
+        return rules.level(pool) == 0 ? majority : Math.min(majority, domains * Math.max(1, move.tolerance));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.DiskRow;
+import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.ResultCode;
@@ -38,6 +39,9 @@ final class SafetyFleet {
         private String address = "";
         private long capacityBytes;
 
+        /** Less than {@code capacityBytes} while its rack is full. */
+        private long limitBytes = Long.MAX_VALUE;
+
         private long incarnation = 1;
         private long performanceBytes;
         private boolean isFailing;
@@ -49,6 +53,8 @@ final class SafetyFleet {
     }
 
     final BlockingQueries queries = BlockingQueries.over(this::sendAsOperator);
+
+    final PoolRules rules;
 
     private final World world;
     private final RestorableServer server;
@@ -66,12 +72,13 @@ final class SafetyFleet {
     private boolean mayShareNodes;
     private FleetOracle oracle = new FleetOracle(List.of());
 
-    SafetyFleet(final World world, final RestorableServer server) {
+    SafetyFleet(final World world, final RestorableServer server, final PoolRules rules) {
         this.world = world;
         this.server = server;
+        this.rules = rules;
         runner = new ScenarioRunner(server);
         zones = 1 + world.below(3);
-        racks = 1 + world.below(3);
+        racks = rules.areUsed() ? 2 + world.below(2) : 1 + world.below(3);
         isPerformanceScarce = world.chance(600);
         hasThinData = world.chance(200);
     }
@@ -114,6 +121,47 @@ final class SafetyFleet {
             }
             moveNode(nodes);
         }
+        // Otherwise the rules are set later, when there is data that does not meet them.
+        if (rules.areUsed() && world.chance(700)) {
+            changeRules();
+        }
+    }
+
+    void changeRules() {
+        rules.draw(zones > 1);
+        rules.send(this::submit);
+        changedAtNs = world.nowNs();
+    }
+
+    /** Shrinks the CAPACITY tier of each chunk in a chunk's rack to what it holds, and gives the others their size. */
+    void fillRack(final int member) {
+        restoreSizes();
+        for (final SpaceRow row : queries.space()) {
+            if (row.tier() == Tier.CAPACITY && isInRackOf(member, row.chunk())) {
+                daemons.get(row.chunk() - 1).limitBytes = row.allocated() + ExtentRecord.SEGMENT_BYTES / 2;
+            }
+        }
+    }
+
+    boolean isInFilledRack(final int chunk) {
+        return daemons.get(chunk - 1).limitBytes != Long.MAX_VALUE;
+    }
+
+    void restoreSizes() {
+        daemons.forEach(daemon -> daemon.limitBytes = Long.MAX_VALUE);
+        changedAtNs = world.nowNs();
+    }
+
+    /** Stops all daemons in a chunk's rack for {@code downMs}. */
+    void switchOffRack(final int member, final long downMs) {
+        daemons.stream().filter(daemon -> isInRackOf(member, daemon.id)).forEach(daemon -> restart(daemon.id, downMs));
+    }
+
+    boolean isInRackOf(final int member, final int chunk) {
+        return daemons.get(chunk - 1)
+                .domains
+                .get(FleetOracle.RACK)
+                .equals(daemons.get(member - 1).domains.get(FleetOracle.RACK));
     }
 
     int anyNode() {
@@ -171,6 +219,9 @@ final class SafetyFleet {
         daemons.forEach(daemon -> daemon.fence = -1);
         daemons.forEach(daemon -> daemon.domains = daemon.domainsInBackup);
         allowSharedNodes(mayShareNodes);
+        if (rules.areUsed()) {
+            rules.send(this::submit);
+        }
     }
 
     /** Returns whether the chunk's daemon really serves reads and writes. The server's view of this lags behind. */
@@ -218,7 +269,7 @@ final class SafetyFleet {
 
     /**
      * Returns whether, for at least {@code durationNs}, {@link #oracle()} has seen no change in the topology or the
-     * chunk states, and {@code MIN_SPREAD} has not been set.
+     * chunk states, and neither {@code MIN_SPREAD}, the survival rules nor the size of a rack has been set.
      */
     boolean isUnchangedFor(final long durationNs) {
         return world.nowNs() - changedAtNs >= durationNs;
@@ -242,10 +293,10 @@ final class SafetyFleet {
                 if (daemon.isFailing) {
                     keepAlive.fields().diskWarnings(SPARE_LOW);
                 }
+                final long capacityBytes = Math.min(daemon.capacityBytes, daemon.limitBytes);
                 keepAlive
-                        .tier(Tier.CAPACITY, daemon.capacityBytes)
-                        .thinUsedNormal(
-                                hasThinData ? Math.min(daemon.capacityBytes, thinBytes.applyAsLong(daemon.id)) : 0);
+                        .tier(Tier.CAPACITY, capacityBytes)
+                        .thinUsedNormal(hasThinData ? Math.min(capacityBytes, thinBytes.applyAsLong(daemon.id)) : 0);
                 if (daemon.performanceBytes > 0) {
                     keepAlive.tier(Tier.PERFORMANCE, daemon.performanceBytes);
                 }

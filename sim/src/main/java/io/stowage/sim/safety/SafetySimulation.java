@@ -74,6 +74,7 @@ public final class SafetySimulation implements AutoCloseable {
     private final ConversionInvariant conversionInvariant;
     private final StockInvariant stockInvariant;
     private final RestoreInvariant restoreInvariant;
+    private final RuleInvariant ruleInvariant;
     private final DroppingDaemons droppingDaemons;
     private int step;
 
@@ -81,11 +82,12 @@ public final class SafetySimulation implements AutoCloseable {
         world = new World(options);
         network = new Network(world);
         server = new RestorableServer(world, network, DiskMistake.NONE, this::onAccepted);
-        fleet = new SafetyFleet(world, server);
+        fleet = new SafetyFleet(world, server, new PoolRules(world, options));
         final ReportDeadline deadline = new ReportDeadline(world, network);
         survivalInvariant = new SurvivalInvariant(world, ems, deadline);
         stopInvariant = new StopInvariant(world, ems, deadline);
-        moveInvariant = new MoveInvariant(world, fleet.queries);
+        ruleInvariant = new RuleInvariant(world, fleet, ems, deadline);
+        moveInvariant = new MoveInvariant(world, fleet.queries, fleet.rules, ruleInvariant);
         tierInvariant = new TierInvariant(world, fleet.queries);
         repairInvariant = new RepairInvariant(world, fleet, ems);
         conversionInvariant = new ConversionInvariant(world, fleet, ems, deadline, tierInvariant);
@@ -148,10 +150,19 @@ public final class SafetySimulation implements AutoCloseable {
             failProcesses();
             droppingDaemons.step();
             administer();
+            if (fleet.rules.areUsed()) {
+                strainRules();
+            }
             pollAndCheck(true);
         }
         heal();
-        new Incidents(world, fleet, ems, this, new StopOperator(world, fleet, stopInvariant)).runFor(options.seed());
+        final Incidents incidents =
+                new Incidents(world, fleet, ems, this, new StopOperator(world, fleet, stopInvariant));
+        if (fleet.rules.areUsed()) {
+            incidents.dropReplicas();
+            incidents.switchOffARackBesideAFullOne();
+        }
+        incidents.runFor(options.seed());
         // A sample is enough, because the simulator's default mode replays every history.
         if (world.chance(250)) {
             server.checkReplay();
@@ -217,6 +228,18 @@ public final class SafetySimulation implements AutoCloseable {
         }
     }
 
+    private void strainRules() {
+        if (world.drawAndCountFault("survival rule changed", 2)) {
+            fleet.changeRules();
+        }
+        if (world.drawAndCountFault("rack filled", 3)) {
+            fleet.fillRack(fleet.anyChunk());
+        }
+        if (world.drawAndCountFault("rack switched off", 2)) {
+            fleet.switchOffRack(fleet.anyChunk(), world.between(2_000, 10_000));
+        }
+    }
+
     /** Puts a node into maintenance until the timestamp {@code untilMs}; 0 ends its maintenance. */
     void setMaintenance(final int node, final long untilMs) {
         fleet.submit("maintenance", "'node':" + node + ",'on':" + (untilMs != 0) + ",'until':" + untilMs);
@@ -269,7 +292,9 @@ public final class SafetySimulation implements AutoCloseable {
         // The survival check is the most expensive one, and little changes without faults, so it is then only sampled.
         if (!world.areFaultsStopped() || world.chance(100)) {
             survivalInvariant.check(fleet.queries.safety(), oracle);
+            ruleInvariant.checkCounts();
         }
+        ruleInvariant.check();
         stopInvariant.check(oracle);
         moveInvariant.observe(oracle);
         if (!restoreInvariant.isOutdated()) {
@@ -304,9 +329,11 @@ public final class SafetySimulation implements AutoCloseable {
         }
         if (FrameFields.templateId(reply) == ReserveForRepositionReplyDecoder.TEMPLATE_ID) {
             moveInvariant.onRepositions(frame, reply, fleet.oracle());
-        } else if (FrameFields.templateId(reply) == ReserveForAllocationReplyDecoder.TEMPLATE_ID
-                && FrameFields.isOk(reply)) {
-            tierInvariant.onAllocation(frame, reply, fleet.oracle());
+        } else if (FrameFields.templateId(reply) == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
+            ruleInvariant.onAllocation(frame, reply);
+            if (FrameFields.isOk(reply)) {
+                tierInvariant.onAllocation(frame, reply, fleet.oracle());
+            }
         }
     }
 
@@ -314,7 +341,7 @@ public final class SafetySimulation implements AutoCloseable {
      * Stops the faults, cancels all drains, and runs until the cluster has stayed converged for five seconds. Throws if
      * that takes over five virtual minutes. The operators stop without releasing their node shutdown locks.
      */
-    private void heal() {
+    void heal() {
         world.stopFaults();
         droppingDaemons.step();
         network.reliable(true);
@@ -376,6 +403,10 @@ public final class SafetySimulation implements AutoCloseable {
         if (differs != null) {
             return notHealed("S18", differs);
         }
+        final String unmet = ruleInvariant.unrepaired(reporting, space);
+        if (unmet != null) {
+            return notHealed("S30", unmet);
+        }
         final String poor = poorSpread(reporting, oracle);
         if (poor != null) {
             return notHealed("S3", poor);
@@ -385,7 +416,9 @@ public final class SafetySimulation implements AutoCloseable {
     }
 
     private @Nullable String poorSpread(final List<ExtentApplication> reporting, final FleetOracle oracle) {
+        // The server tries only the emptiest chunk. In a filled rack, that may be too small although another is not.
         final List<EngineView.SpaceRow> withSpace = server.space().stream()
+                .filter(row -> !fleet.isInFilledRack(row.chunk()))
                 .filter(row -> row.allocated() + ExtentRecord.SEGMENT_BYTES <= row.capacity() * 9 / 10)
                 .toList();
         for (final ExtentApplication em : reporting) {

@@ -114,24 +114,25 @@ final class StockInvariant {
     }
 
     /**
-     * Returns whether placement might need one node for every further extent, and so prefer it over a better spread.
+     * Returns whether placement might need one node, or one domain of the survival rule, for every further extent, and so
+     * prefer it over a better spread.
      * The estimate errs towards true: the largest usable node's capacity, times the segments per extent, must reach the
      * free space of all usable nodes less a margin. Also true if no node is usable.
      *
      * @param rows the usage of the chunks in the pool and tier of {@code kind}.
      */
-    private static boolean mayHaveCriticalHost(
-            final ExtentKind kind, final List<SpaceRow> rows, final FleetOracle oracle) {
-        final Map<Integer, Long> sizeByNode = new HashMap<>();
+    private boolean mayHaveCriticalHost(final ExtentKind kind, final List<SpaceRow> rows, final FleetOracle oracle) {
+        final int level = Math.max(FleetOracle.NODE, fleet.rules.level(kind.pool()));
+        final Map<String, Long> sizeByDomain = new HashMap<>();
         long total = 0;
         for (final SpaceRow row : rows) {
             final ChunkFacts chunk = oracle.chunk(row.chunk());
             if (chunk.isInService() && !chunk.isLeaving()) {
-                sizeByNode.merge(chunk.node(), row.capacity(), Long::sum);
+                sizeByDomain.merge(chunk.domains().get(level), row.capacity(), Long::sum);
                 total += Math.max(0, row.free() - 2 * ExtentRecord.SEGMENT_BYTES);
             }
         }
-        return sizeByNode.isEmpty() || Collections.max(sizeByNode.values()) * kind.segments() >= total;
+        return sizeByDomain.isEmpty() || Collections.max(sizeByDomain.values()) * kind.segments() >= total;
     }
 
     private static void require(

@@ -21,6 +21,7 @@ final class Volumes {
     private final World world;
     private final SafetyFleet fleet;
     private final boolean hasSingleReplicas;
+    private final boolean isStrict;
     private final ExtentPolicy[] policies = new ExtentPolicy[COUNT];
     private final long[] changedAtNs = new long[COUNT];
     private final int[] pools = new int[COUNT];
@@ -30,6 +31,7 @@ final class Volumes {
         this.world = world;
         this.fleet = fleet;
         hasSingleReplicas = world.chance(150);
+        isStrict = fleet.rules.areUsed() && world.chance(150);
         for (int volume = 0; volume < COUNT; volume++) {
             pools[volume] = world.chance(250) ? 2 : 1;
             policies[volume] = anyKinds(pools[volume]);
@@ -37,7 +39,7 @@ final class Volumes {
     }
 
     ExtentPolicy policy(final long extent) {
-        return policies[volumeOf(extent)];
+        return policies[volumeOf(extent)].strictSpread(isStrict);
     }
 
     /**
@@ -85,6 +87,20 @@ final class Volumes {
             final ExtentPolicy was = policies[volume];
             if (was.capacity() != null) {
                 policies[volume] = new ExtentPolicy(was.attachedNode(), was.preferredZone(), null, was.capacity());
+                changedAtNs[volume] = world.nowNs();
+            }
+        }
+    }
+
+    /** Lowers the replica count of each volume that has several replicas in the capacity tier by one. */
+    void lowerReplicaCounts() {
+        for (int volume = 0; volume < COUNT; volume++) {
+            final ExtentPolicy was = policies[volume];
+            final ExtentKind kind = was.capacity();
+            if (kind != null && kind.dataShards() == 0 && kind.segments() > 1) {
+                final ExtentKind lower =
+                        new ExtentKind(kind.spaceClass(), kind.segmentBytes(), kind.segments() - 1, 0, kind.pool(), 0);
+                policies[volume] = new ExtentPolicy(was.attachedNode(), was.preferredZone(), was.performance(), lower);
                 changedAtNs[volume] = world.nowNs();
             }
         }

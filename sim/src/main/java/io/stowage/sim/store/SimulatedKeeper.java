@@ -94,6 +94,11 @@ public final class SimulatedKeeper {
         application.settings.chunkListener = chunkListener;
     }
 
+    /** Makes the keeper add and drop replicas when a policy's replica count changes, from the next {@link #start} on. */
+    public void applyReplicaCounts() {
+        application.settings.appliesReplicaCounts = true;
+    }
+
     /**
      * Kills the simulated process, if any, and starts a new one that accesses {@link #table} and {@link #disks} through
      * the given wrappers.

@@ -53,6 +53,11 @@ class SafetySimulationTest {
                 "copy dropped",
                 "deletion dropped",
                 "node moved",
+                "granted under the rule",
+                "rule yielded to an outage",
+                "refused: SURVIVAL_DOMAIN_FULL",
+                "move granted for the rule",
+                "replica dropped under the rule",
                 "operator died",
                 "frame lost",
                 "session cut");
@@ -102,7 +107,9 @@ class SafetySimulationTest {
     @Tag("slow")
     void shouldKeepTheInvariantsInHistoriesThatOnceFailed(
             final long seed, final int steps, final int chunks, final int ems, final String bug) {
-        assertThat(SafetySimulation.run(SimulationOptions.of(seed, steps).withFleet(chunks, ems))
+        assertThat(SafetySimulation.run(SimulationOptions.of(seed, steps)
+                                .withFleet(chunks, ems)
+                                .without(PoolRules.WITH_RULE))
                         .violations())
                 .as(bug)
                 .isEmpty();
