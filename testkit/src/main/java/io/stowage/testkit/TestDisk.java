@@ -1,7 +1,11 @@
 package io.stowage.testkit;
 
+import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentServer;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.DiskGoneEncoder;
 import io.stowage.codecs.Health;
@@ -13,9 +17,15 @@ import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A disk of a {@link TestStowage}. The kit registers it and sends its keepalives, and your code stores segments in its
@@ -34,6 +44,8 @@ public final class TestDisk {
     private volatile boolean isUp = true;
     private boolean isLost;
     private boolean isSilent;
+    private int starts;
+    private @Nullable SegmentServer segmentServer;
 
     TestDisk(final LocalServer server, final Drive drive, final Topology.Disk layout, final String ip, final int port) {
         this.server = server;
@@ -89,6 +101,8 @@ public final class TestDisk {
         if (isLost) {
             throw new IllegalStateException(this + " is lost; add a new disk instead");
         }
+        starts++;
+        segmentServer = null;
         daemon.restart(server.nextSessionId());
         fence = ChunkMeasurement.NO_FENCE;
         isSilent = false;
@@ -124,6 +138,34 @@ public final class TestDisk {
         isUp = value;
         drive.setOnline(directory, value);
         report();
+    }
+
+    CompletableFuture<SegmentReply> send(
+            final SegmentRequest request, final TestStowage.Daemon opener, final Executor executor) {
+        final int startsBefore = starts;
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        if (!isUp || starts != startsBefore) {
+                            throw new IOException("the daemon of " + this + " has stopped");
+                        }
+                        return segmentServer(opener).serve(request);
+                    } catch (final IOException failure) {
+                        throw new CompletionException(failure);
+                    }
+                },
+                executor);
+    }
+
+    private SegmentServer segmentServer(final TestStowage.Daemon opener) throws IOException {
+        if (segmentServer == null) {
+            // Only now, because a store with its own data path may expect nothing but its segments in the directory.
+            if (ChunkIdentity.read(directory) == null) {
+                new ChunkIdentity(new UUID(0, 1), id(), ip, port).write(directory);
+            }
+            segmentServer = opener.open(directory);
+        }
+        return segmentServer;
     }
 
     Topology.Disk layout() {

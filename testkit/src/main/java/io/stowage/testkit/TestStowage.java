@@ -2,7 +2,10 @@ package io.stowage.testkit;
 
 import io.stowage.client.SessionContext;
 import io.stowage.client.keeper.ExtentKeeper;
+import io.stowage.client.keeper.SegmentServer;
+import io.stowage.client.keeper.SegmentTransport;
 import io.stowage.codecs.Tier;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +89,21 @@ public final class TestStowage implements AfterEachCallback, AutoCloseable {
      */
     public Executor executor() {
         return cluster().executor;
+    }
+
+    /** Opens the server of one storage daemon. */
+    @FunctionalInterface
+    public interface Daemon {
+        /** Returns a server for a disk's directory, which has the chunk's identity file. */
+        SegmentServer open(Path directory) throws IOException;
+    }
+
+    /**
+     * Returns a replacement for your network, which passes each request to the disk's daemon on the {@link #executor}. A
+     * disk's daemon is opened by its first request, and again after a restart. All transports share it.
+     */
+    public SegmentTransport transport(final Daemon daemon) {
+        return (chunk, request) -> disk(chunk.id()).send(request, daemon, executor());
     }
 
     /** Runs an action, such as {@link ExtentKeeper#poll}, 20 times a virtual second until the next power cut. */

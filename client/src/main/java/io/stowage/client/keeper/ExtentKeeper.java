@@ -9,11 +9,13 @@ import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.keeper.internal.KeeperInterceptor;
 import io.stowage.client.keeper.internal.allocation.Stock;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
+import io.stowage.client.keeper.internal.replicas.ReplicaLink;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The keeper allocates extents and reports their space, rebuilds the segments of lost chunks, refreshes stale
  * segments, drains chunks that are being removed, repairs poor spread and takes part in balancing. It also reports
  * which failures the extents survive, answers stop checks, reconciles the disks with the table, and deletes orphaned
- * segments. The application provides the metadata store ({@link ExtentTable}) and the data path ({@link Disks}).
+ * segments. The application provides the metadata store ({@link ExtentTable}). It reads and writes through
+ * {@link #replicas}, or provides a data path of its own ({@link Disks}).
  * With an {@link ExtentPolicy}, the keeper also keeps a replica on the node that uses an extent, and moves extents
  * between the tiers.
  *
@@ -42,6 +45,7 @@ public final class ExtentKeeper implements AutoCloseable {
     private static final long RELEASE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Keeper keeper;
+    private final @Nullable Replicas replicas;
     private final IdleStrategy idleStrategy;
     private final ExtentManagerClient client;
     private final NanoClock clock;
@@ -53,11 +57,16 @@ public final class ExtentKeeper implements AutoCloseable {
         context.options.clock = session.nanoClock();
         // The disks are searched within the time that is allowed for connecting.
         context.options.surveyTimeoutNs = Math.min(context.options.startupWaitNs, session.connectTimeoutNs() / 2);
+        final ReplicaLink link =
+                context.replicas == null ? null : new ReplicaLink(context.replicas.settings, session.senderId());
+        final Disks disks = link == null ? Objects.requireNonNull(context.disks) : link.newDisks();
         keeper = new Keeper(
                 context.table,
-                interceptor == null ? context.disks : interceptor.intercept(this, context.table, context.disks),
+                interceptor == null ? disks : interceptor.intercept(this, context.table, disks),
+                link,
                 context.options,
                 error -> session.errorHandler().onError(error));
+        replicas = link == null ? null : new Replicas(keeper);
         final ExtentManagerClient.Context clientContext = new ExtentManagerClient.Context()
                 .session(session)
                 .settings(context.settings)
@@ -121,6 +130,19 @@ public final class ExtentKeeper implements AutoCloseable {
      */
     public int poll() {
         return client.isClosed() ? 0 : client.poll() + keeper.poll(client.protocol(), clock.nanoTime());
+    }
+
+    /**
+     * Returns the data path for replicated extents.
+     *
+     * @return the same object each time.
+     * @throws IllegalStateException if the context was created with {@link Disks} instead of a {@link Replicas.Context}.
+     */
+    public Replicas replicas() {
+        if (replicas == null) {
+            throw new IllegalStateException("create the keeper's context with a Replicas.Context instead of Disks");
+        }
+        return replicas;
     }
 
     /**
@@ -502,12 +524,27 @@ public final class ExtentKeeper implements AutoCloseable {
     public static final class Context {
         private final SessionContext session;
         private final ExtentTable table;
-        private final Disks disks;
+        private final @Nullable Disks disks;
+        private final Replicas.@Nullable Context replicas;
         private final KeeperSettings options = new KeeperSettings();
         private ExtentSettings settings = new ExtentSettings();
 
         /**
-         * Creates a context with defaults for all optional settings.
+         * Creates a context for a keeper that also {@link ExtentKeeper#replicas reads and writes replicas}.
+         *
+         * @param session the connection settings, including the extent manager's sender id and incarnation.
+         * @param table the extent table, as the previous run left it. It must store an {@link TableIdentity identity}.
+         * @param replicas access to the storage daemons, and the settings for reads and writes.
+         */
+        public Context(final SessionContext session, final ExtentTable table, final Replicas.Context replicas) {
+            this.session = session;
+            this.table = table;
+            this.replicas = Objects.requireNonNull(replicas);
+            disks = null;
+        }
+
+        /**
+         * Creates a context for an application that has its own data path.
          *
          * @param session the connection settings, including the extent manager's sender id and incarnation.
          * @param table the extent table, as the previous run left it.
@@ -517,6 +554,7 @@ public final class ExtentKeeper implements AutoCloseable {
             this.session = session;
             this.table = table;
             this.disks = disks;
+            replicas = null;
         }
 
         /**

@@ -166,6 +166,25 @@ public interface ExtentTable {
     }
 
     /**
+     * Starts to record a write of {@link Replicas}, by raising the extent's generation and changing nothing else. The
+     * extent's first generation must be durable. Later ones may stay in memory until its next save, so override this
+     * method to spare each write a commit. The keeper then also calls it while a change of the extent is pending.
+     *
+     * @param id the extent id.
+     * @param generation the generation of its current segments. One that is not above the table's is ignored.
+     * @return a future that succeeds once {@link #extent} shows the generation. By default, that of {@link #saveAsync}.
+     */
+    default CompletableFuture<Void> recordWriteAsync(final long id, final long generation) {
+        final Extent extent = extent(id);
+        if (extent == null) {
+            return CompletableFuture.failedFuture(new IOException("extent " + id + " is not in the table"));
+        }
+        return generation > extent.generation()
+                ? saveAsync(extent.withGeneration(generation))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /**
      * Starts to remove an extent, under the rules for asynchronous changes.
      *
      * @param id the extent id.

@@ -15,6 +15,7 @@ import io.stowage.client.keeper.internal.rebuild.RebuildRecord;
 import io.stowage.client.keeper.internal.rebuild.RebuildRules;
 import io.stowage.client.keeper.internal.rebuild.RebuildRules.Listed;
 import io.stowage.client.keeper.internal.rebuild.RebuildTally;
+import io.stowage.client.keeper.internal.replicas.ReplicaLink;
 import io.stowage.client.keeper.internal.safety.GuardedDisks;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.AdminState;
@@ -34,6 +35,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
@@ -76,7 +78,10 @@ public final class TableRebuild {
     private record Listing(int chunk, long startNs, CompletableFuture<Iterator<DiskSegment>> segments) {}
 
     private final ExtentTable table;
-    private final DiskAccess disks;
+
+    /** Gives the disks of an extent manager. */
+    private final IntFunction<DiskAccess> disksOf;
+
     private final Kinds kinds;
     private boolean hasUniqueGenerations;
     private int writeQuorum = 1;
@@ -93,8 +98,24 @@ public final class TableRebuild {
      */
     public TableRebuild(final ExtentTable table, final Disks disks, final Kinds kinds) {
         this.table = table;
-        this.disks = GuardedDisks.readOnly(disks);
+        disksOf = manager -> GuardedDisks.readOnly(disks);
         this.kinds = kinds;
+    }
+
+    /**
+     * Prepares the rebuild of a table whose extents {@link Replicas} has written. It declares
+     * {@link #uniqueGenerations}, and the context's write quorum if that is set.
+     *
+     * @param table this extent manager's newest remaining table, or an empty one.
+     * @param replicas the context as the keeper would get it.
+     * @param kinds the extents' kinds.
+     */
+    public TableRebuild(final ExtentTable table, final Replicas.Context replicas, final Kinds kinds) {
+        this.table = table;
+        disksOf = manager -> GuardedDisks.readOnly(new ReplicaLink(replicas.settings, manager).newDisks());
+        this.kinds = kinds;
+        hasUniqueGenerations = true;
+        writeQuorum = Math.max(1, replicas.settings.writeQuorum);
     }
 
     /**
@@ -334,6 +355,7 @@ public final class TableRebuild {
     private Map<Integer, Boolean> listAll(
             final SessionContext session, final List<ChunkRow> chunks, final Long2ObjectHashMap<List<Listed>> listed) {
         final NanoClock clock = session.nanoClock();
+        final DiskAccess disks = disksOf.apply(session.senderId());
         final Iterator<ChunkRow> waiting = chunks.iterator();
         final List<Listing> running = new ArrayList<>();
         final Map<Integer, Boolean> hasSegments = new HashMap<>();

@@ -182,6 +182,11 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
         return contents.raiseGeneration(id, generation) ? DONE : submit(new Change.Write(id, generation));
     }
 
+    @Override
+    public CompletableFuture<Void> recordWriteAsync(final long id, final long generation) {
+        return raiseGenerationAsync(id, generation);
+    }
+
     /** Removes an extent, if it exists, and records its deletion in the same commit. */
     @Override
     public void remove(final long id) throws IOException {

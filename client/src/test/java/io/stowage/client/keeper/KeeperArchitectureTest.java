@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -67,6 +68,9 @@ class KeeperArchitectureTest {
                         .map(field -> outermost(field.getOwner())))
                 .containsOnly("GuardedDisks", "ExtentKeeper");
         assertThat(accesses()
+                        // The SDK's own disks and copier use their members.
+                        .filter(call -> !call.getTargetOwner().equals(call.getOriginOwner()))
+                        .filter(call -> !call.getName().equals(JavaConstructor.CONSTRUCTOR_NAME))
                         .filter(call -> call.getTargetOwner().isAssignableTo(Disks.class)
                                 || call.getTargetOwner().isAssignableTo(BlockCopier.class))
                         .map(call -> outermost(call.getOriginOwner())))
@@ -79,7 +83,8 @@ class KeeperArchitectureTest {
         "ExtentTable,      save,            ExtentTable TableCalls",
         "ExtentTable,      saveTogether,    TableCalls RebuildPlan",
         "ExtentTable,      remove,          ExtentTable TableCalls",
-        "ExtentTable,      saveAsync,       TableCalls",
+        "ExtentTable,      saveAsync,       ExtentTable TableCalls",
+        "ExtentTable,      recordWriteAsync, TableCalls",
         "ExtentTable,      removeAsync,     TableCalls",
         "TableCalls,       store,           TableAccess",
         "TableCalls,       saveTogether,    TableAccess",
@@ -87,7 +92,7 @@ class KeeperArchitectureTest {
         "TableAccess,      insert,          ExtentAccounting",
         "TableAccess,      insertAll,       ExtentAccounting",
         "TableAccess,      saveAgain,       CopyProgress ConversionCopier SiblingCheck",
-        "TableAccess,      saveGenerations, SiblingCheck",
+        "TableAccess,      saveGenerations, ReplicaAccess SiblingCheck",
         "ExtentAccounting, saveUnsaved,     Allocations",
         "ExtentAccounting, change,          ExtentAccounting GuardedTable",
         "ExtentAccounting, replace,         RepairCopier",

@@ -15,6 +15,7 @@ import io.stowage.client.keeper.KeeperStatus;
 import io.stowage.client.keeper.Location;
 import io.stowage.client.keeper.PolicyStatus;
 import io.stowage.client.keeper.PrefetchStatus;
+import io.stowage.client.keeper.ShardWrite;
 import io.stowage.client.keeper.StockStatus;
 import io.stowage.client.keeper.internal.allocation.Allocations;
 import io.stowage.client.keeper.internal.allocation.Grants;
@@ -55,6 +56,10 @@ import io.stowage.client.keeper.internal.repair.RepairScan;
 import io.stowage.client.keeper.internal.repair.Repairs;
 import io.stowage.client.keeper.internal.repair.RetryPause;
 import io.stowage.client.keeper.internal.repair.RunningCopies;
+import io.stowage.client.keeper.internal.replicas.ReadOrder;
+import io.stowage.client.keeper.internal.replicas.ReplicaAccess;
+import io.stowage.client.keeper.internal.replicas.ReplicaLink;
+import io.stowage.client.keeper.internal.replicas.ReplicaRequests;
 import io.stowage.client.keeper.internal.safety.EvidenceCollector;
 import io.stowage.client.keeper.internal.safety.GuardedDisks;
 import io.stowage.client.keeper.internal.safety.GuardedTable;
@@ -158,6 +163,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     private final PolicyScan policyScan;
     private final LeaseOwners leaseOwners;
     private final Findings findings;
+    private final @Nullable ReplicaRequests replicas;
     private @Nullable KeeperChannel channel;
 
     /**
@@ -168,10 +174,24 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
 
     private long polledAtNs;
 
-    /** Creates the components in the order of their packages, and gives each exactly what it uses. */
+    /** Creates a keeper for an application that has its own data path. */
     public Keeper(
             final ExtentTable extentTable,
             final Disks daemons,
+            final KeeperSettings settings,
+            final ErrorHandler errors) {
+        this(extentTable, daemons, null, settings, errors);
+    }
+
+    /**
+     * Creates the components in the order of their packages, and gives each exactly what it uses.
+     *
+     * @param link if not null, the keeper reads and writes replicas, and {@code daemons} are its disks.
+     */
+    public Keeper(
+            final ExtentTable extentTable,
+            final Disks daemons,
+            final @Nullable ReplicaLink link,
             final KeeperSettings settings,
             final ErrorHandler errors) {
         this.settings = settings;
@@ -330,6 +350,28 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         attachments = new Attachments(accounting, chunks, reports, settings);
         policyScan = new PolicyScan(accounting, table, chunks, settings, obstacles, tiering, attachments);
 
+        // Reads and writes
+        if (link == null) {
+            replicas = null;
+        } else {
+            extents.forEach(extent -> link.onSeen(extent.generation()));
+            final ReplicaAccess access = new ReplicaAccess(
+                    link,
+                    new ReadOrder(link, chunks, policies),
+                    table,
+                    chunks,
+                    lease,
+                    fencing,
+                    proof,
+                    writes,
+                    listings,
+                    generations,
+                    evidence,
+                    calls,
+                    (id, chunk) -> markStaleAsync(id, chunk, polledAtNs));
+            replicas = new ReplicaRequests(link, access);
+        }
+
         findings = new Findings(
                 accounting,
                 chunks,
@@ -373,7 +415,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     public int poll(final ExtentProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
         lease.onPoll(nowNs);
-        final int work = pollComponents(protocol, nowNs);
+        final int work = pollComponents(protocol, nowNs) + (replicas == null ? 0 : replicas.poll(nowNs));
         calls.reportErrors();
         return work;
     }
@@ -590,6 +632,21 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         return writes.tryWrite(id, offset, length);
     }
 
+    public CompletableFuture<byte[]> read(final long id, final long offset, final int length) {
+        touch(id, polledAtNs);
+        return Objects.requireNonNull(replicas).read(id, offset, length);
+    }
+
+    public CompletableFuture<Void> write(final long id, final long offset, final byte[] data) {
+        touch(id, polledAtNs);
+        return Objects.requireNonNull(replicas).write(id, offset, data);
+    }
+
+    public CompletableFuture<ShardWrite> beginShardWrite(final long id, final long offset, final long length) {
+        touch(id, polledAtNs);
+        return Objects.requireNonNull(replicas).beginShardWrite(id, offset, length);
+    }
+
     public FencingToken fencingToken() {
         return fencing.next();
     }
@@ -696,6 +753,9 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         requests.poll();
         allocations.runCompletions();
         leaseOwners.close();
+        if (replicas != null) {
+            replicas.close(closed());
+        }
     }
 
     private void onSuspect(final int chunk) {
@@ -868,6 +928,9 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         allocations.stop(cause, false);
         requests.stop(cause);
         writes.stop(cause);
+        if (replicas != null) {
+            replicas.stop(cause);
+        }
         table.makeReadOnly(cause);
         prefetcher.dropAll();
         orphans.setReported(false);

@@ -382,6 +382,11 @@ public final class Listings {
                 .distinct();
     }
 
+    public boolean isUnexplained(final long extent) {
+        return strays(extent).stream()
+                .anyMatch(stray -> disk(stray.disk).unexplained.contains(stray));
+    }
+
     public Stream<Long> unexplainedExtents() {
         return affected.values().stream()
                 .flatMap(disk -> disk.unexplained.stream())

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -65,6 +66,7 @@ public final class TableAccess {
     private final TableCalls storage;
     private final DeletionRecords deletions;
     private final int maxRequestedChanges;
+    private final boolean recordsWritesItself;
 
     /** The changes that are pending or in doubt, by extent. */
     private final Long2ObjectHashMap<TableChange> open = new Long2ObjectHashMap<>();
@@ -96,6 +98,7 @@ public final class TableAccess {
         storage = new TableCalls(table, calls, settings.hasAsyncTableChanges);
         deletions = new DeletionRecords(storage);
         maxRequestedChanges = settings.maxPendingTableChanges;
+        recordsWritesItself = overrides("recordWriteAsync", long.class, long.class);
     }
 
     /**
@@ -148,10 +151,10 @@ public final class TableAccess {
         return overrides("saveTogether", Collection.class);
     }
 
-    private boolean overrides(final String method, final Class<?> parameter) {
+    private boolean overrides(final String method, final Class<?>... parameters) {
         try {
             return !table.getClass()
-                    .getMethod(method, parameter)
+                    .getMethod(method, parameters)
                     .getDeclaringClass()
                     .equals(ExtentTable.class);
         } catch (final NoSuchMethodException impossible) {
@@ -254,6 +257,24 @@ public final class TableAccess {
         return shown == null || change.before == null
                 ? change.before
                 : change.before.withGeneration(shown.generation());
+    }
+
+    /**
+     * Looks up an extent like {@link #extent}, but returns the entry from before a change in doubt. Its replicas can be
+     * read, because no write begins and no segment is deleted until the outcome is known.
+     */
+    public @Nullable Extent extentToRead(final long id) {
+        final TableChange change = open.get(id);
+        if (change == null || !change.isInDoubt()) {
+            return extent(id);
+        }
+        final Extent before = change.before;
+        if (before == null || (change.after != null && change.after.generation() != before.generation())) {
+            return before;
+        }
+        // A write that was open may have raised the generation.
+        final Extent shown = lookUp(id);
+        return shown == null ? before : before.withGeneration(shown.generation());
     }
 
     /**
@@ -374,6 +395,11 @@ public final class TableAccess {
                 submit(new TableChange(raise.before.id(), Kind.GENERATION, raise.before, raise.after(), Origin.KEEPER));
             }
         }
+    }
+
+    /** Starts to record a write's generation. Returns null if that must wait, because it would undo an open change. */
+    public @Nullable CompletableFuture<Void> recordWrite(final long id, final long generation) {
+        return recordsWritesItself || !open.containsKey(id) ? storage.recordWrite(id, generation) : null;
     }
 
     /** An entry that the table has just returned, and its new generation. */

@@ -7,6 +7,7 @@ import io.stowage.client.keeper.internal.calls.CallDispatcher;
 import io.stowage.client.keeper.internal.calls.CallFailures;
 import io.stowage.codecs.ApplicationCall;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,6 +75,9 @@ final class TableCalls {
 
     /** The kinds of call whose current outage has been reported. All changes count as SAVE. */
     private final Set<ApplicationCall> reported = EnumSet.noneOf(ApplicationCall.class);
+
+    /** The writes that the table records asynchronously, although the keeper's changes block. They need its poll. */
+    private final List<CompletableFuture<Void>> recording = new ArrayList<>();
 
     private @Nullable Exception readOnlyCause;
     private boolean isPolling;
@@ -187,6 +191,18 @@ final class TableCalls {
         }
     }
 
+    /** It does not count as a sign of life, because a table may keep the generation in memory. */
+    CompletableFuture<Void> recordWrite(final long id, final long generation) {
+        if (readOnlyCause != null) {
+            return CompletableFuture.failedFuture(new IOException(readOnlyCause.getMessage(), readOnlyCause));
+        }
+        final CompletableFuture<Void> recorded = futureOf(() -> table.recordWriteAsync(id, generation));
+        if (!isAsync && !recorded.isDone()) {
+            recording.add(recorded);
+        }
+        return recorded;
+    }
+
     void lookUpDeletion(final long id, final Answer<Boolean> answer) {
         start(
                 ApplicationCall.WAS_DELETED,
@@ -269,7 +285,8 @@ final class TableCalls {
     int poll(final long timeNs) {
         nowNs = timeNs;
         if (!isAsync) {
-            return 0;
+            recording.removeIf(CompletableFuture::isDone);
+            return recording.isEmpty() ? 0 : pollTable();
         }
         final int tableWork = pollTable();
         int work = 0;

@@ -49,10 +49,14 @@ public final class Fencing {
 
     /** Rejects an epoch that no keeper can have issued, because skipping past it would use up the table's versions. */
     public static long requireValid(final long diskEpoch) {
-        if (diskEpoch > Long.MAX_VALUE / 2) {
+        if (!isValid(diskEpoch)) {
             throw new IllegalStateException("the disk has the impossible epoch " + diskEpoch);
         }
         return diskEpoch;
+    }
+
+    public static boolean isValid(final long diskEpoch) {
+        return diskEpoch <= Long.MAX_VALUE / 2;
     }
 
     /** Handles a disk's answer to {@link Disks#fence}. */

@@ -124,8 +124,13 @@ public final class TableProof {
 
     /** Returns a recorded version above {@code floor}. Otherwise returns 0, and arranges for one. */
     long recordedAbove(final long floor) {
-        minChanges = TableVersions.changes(floor) + 1;
+        requireChanges(TableVersions.changes(floor) + 1);
         return recordedVersion > floor ? recordedVersion : 0;
+    }
+
+    /** Arranges for a version with at least this change count. */
+    public void requireChanges(final long changes) {
+        minChanges = Math.max(minChanges, changes);
     }
 
     public boolean isAccepted() {

@@ -1,0 +1,25 @@
+package io.stowage.client.keeper;
+
+import java.util.List;
+
+/**
+ * A {@link SegmentServer}'s answer to a {@link SegmentRequest}. Carry all its fields back, whatever its status.
+ *
+ * @param status whether the request was carried out.
+ * @param epoch the highest epoch that the disk has seen; 0 for a listing.
+ * @param generation the segment's generation after the request; 0 if there is no segment, or the request was fenced.
+ * @param data the bytes that were read. If they are fewer than requested, the rest is zeros.
+ * @param segments the result of a listing.
+ */
+@SuppressWarnings("ArrayRecordComponent") // A copy of each read would be too costly.
+public record SegmentReply(Status status, long epoch, long generation, byte[] data, List<StoredSegment> segments) {
+    /** The outcome of a request. Only {@link #OK} has read or changed anything. */
+    public enum Status {
+        /** The request was carried out. */
+        OK,
+        /** The segment does not have the expected generation. */
+        OTHER_GENERATION,
+        /** A newer extent manager or request has superseded this one. */
+        FENCED
+    }
+}

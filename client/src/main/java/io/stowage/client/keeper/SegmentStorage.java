@@ -1,0 +1,64 @@
+package io.stowage.client.keeper;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Stores the segments of one extent manager in one tier of a disk. A {@link SegmentServer} calls it, after all checks.
+ *
+ * <p>Name a segment by the request's {@link SegmentRequest#extent extent} and {@link SegmentRequest#chunk chunk}. <b>A
+ * change must be durable when its method returns.</b> The methods may block. They are called from the threads that call
+ * the server, but a change of a segment never overlaps another call for that segment. A listing may overlap any call.
+ */
+public interface SegmentStorage {
+    /**
+     * Looks up a segment's generation.
+     *
+     * @param request names the segment.
+     * @return the generation that was last stored; 0 if the segment does not exist. Also return 0, here and in listings,
+     *     for a segment that is known to be damaged. The keeper then rebuilds it.
+     * @throws IOException if the disk fails.
+     */
+    long generation(SegmentRequest request) throws IOException;
+
+    /**
+     * Reads from an existing segment. Bytes that were never written are zeros.
+     *
+     * @param request names the segment, the offset and the length.
+     * @return a new array. It may omit zeros at the end, which also keeps the copies of a thin segment thin.
+     * @throws IOException if the disk fails.
+     */
+    byte[] read(SegmentRequest request) throws IOException;
+
+    /**
+     * Stores data and a generation in an existing segment. Store both atomically if you can, and otherwise the data first.
+     *
+     * @param request names the segment, and has the offset, the generation and the data, which may be empty.
+     * @throws IOException if the disk fails.
+     */
+    void write(SegmentRequest request) throws IOException;
+
+    /**
+     * Creates an empty segment in place of any that exists, and then does what {@link #write} does.
+     *
+     * @param request like that of a write. Its length is the space to preallocate.
+     * @throws IOException if the disk fails.
+     */
+    void create(SegmentRequest request) throws IOException;
+
+    /**
+     * Deletes a segment. One that does not exist is not an error.
+     *
+     * @param request names the segment.
+     * @throws IOException if the disk fails.
+     */
+    void delete(SegmentRequest request) throws IOException;
+
+    /**
+     * Lists the segments.
+     *
+     * @return all segments of this storage, including those that were created under other chunk ids.
+     * @throws IOException if the disk fails.
+     */
+    List<StoredSegment> list() throws IOException;
+}

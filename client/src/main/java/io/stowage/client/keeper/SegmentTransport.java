@@ -1,0 +1,20 @@
+package io.stowage.client.keeper;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Carries the requests of {@link Replicas} to the storage daemons, in the application's own protocol. */
+@FunctionalInterface
+public interface SegmentTransport {
+    /**
+     * Passes a request to the {@link SegmentServer} of a chunk. Called on the keeper's thread, so it must not block.
+     *
+     * <p>Deliver the request at most once, and not to a daemon that starts later. It needs no order, retry or timeout.
+     * The SDK cancels the future when it stops waiting; release the request then. It may still be delivered.
+     *
+     * @param chunk the chunk, with its daemon's address.
+     * @param request the request.
+     * @return a future of the server's reply, which may complete on any thread. Fail it if the daemon is unreachable or
+     *     the server has thrown an exception. The reply's data then belongs to the SDK.
+     */
+    CompletableFuture<SegmentReply> send(Chunk chunk, SegmentRequest request);
+}

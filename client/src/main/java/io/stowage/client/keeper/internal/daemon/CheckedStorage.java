@@ -1,0 +1,106 @@
+package io.stowage.client.keeper.internal.daemon;
+
+import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentReply.Status;
+import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.client.keeper.SegmentStorage;
+import io.stowage.codecs.Tier;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.agrona.collections.Hashing;
+
+/**
+ * Calls a daemon's storage if the segment has the generation that the request expects. The check and the call are one
+ * step for other threads. It knows neither the fence nor the disk's identity, which need files.
+ */
+@SuppressWarnings("doclint:missing")
+public final class CheckedStorage {
+    private static final int STRIPES = 64;
+    private static final byte[] NO_DATA = {};
+
+    private final Map<Tier, SegmentStorage> tiers;
+    private final ReadWriteLock[] locks = new ReadWriteLock[STRIPES];
+
+    public CheckedStorage(final Map<Tier, ? extends SegmentStorage> tiers) {
+        // The keeper would take each segment for a leftover of the other tier, and delete it.
+        if (tiers.isEmpty() || Set.copyOf(tiers.values()).size() < tiers.size()) {
+            throw new IllegalArgumentException("give each tier of the disk a storage of its own");
+        }
+        this.tiers = Map.copyOf(tiers);
+        Arrays.setAll(locks, ignored -> new ReentrantReadWriteLock());
+    }
+
+    /** Serves a request that has passed the fence. {@code epoch} goes into the reply. */
+    public SegmentReply serve(final SegmentRequest request, final long epoch) throws IOException {
+        return switch (request.operation()) {
+            case FENCE -> reply(Status.OK, epoch, 0);
+            case LIST -> {
+                final SegmentStorage storage = tiers.get(request.tier());
+                yield new SegmentReply(Status.OK, epoch, 0, NO_DATA, storage == null ? List.of() : storage.list());
+            }
+            case READ, WRITE, CREATE, DELETE -> access(request, epoch);
+        };
+    }
+
+    private SegmentReply access(final SegmentRequest request, final long epoch) throws IOException {
+        final SegmentStorage storage = tiers.get(request.tier());
+        if (storage == null) {
+            throw new IOException("chunk " + request.chunk() + " has no storage for the tier " + request.tier());
+        }
+        final ReadWriteLock stripe = locks[Hashing.hash(request.extent(), STRIPES - 1)];
+        final boolean isRead = request.operation() == Operation.READ;
+        final Lock lock = isRead ? stripe.readLock() : stripe.writeLock();
+        lock.lock();
+        try {
+            return isRead ? read(storage, request, epoch) : change(storage, request, epoch);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** A newer segment is read too, because only the sender knows whether its own write has raised the generation. */
+    private static SegmentReply read(final SegmentStorage storage, final SegmentRequest request, final long epoch)
+            throws IOException {
+        final long stored = storage.generation(request);
+        if (stored < request.expectedGeneration()) {
+            return reply(Status.OTHER_GENERATION, epoch, stored);
+        }
+        // At generation 0, the segment is missing or holds the remains of a failed write or copy.
+        final byte[] data = stored == 0 || request.length() == 0 ? NO_DATA : storage.read(request);
+        return new SegmentReply(Status.OK, epoch, stored, data, List.of());
+    }
+
+    private static SegmentReply change(final SegmentStorage storage, final SegmentRequest request, final long epoch)
+            throws IOException {
+        if (request.operation() == Operation.DELETE) {
+            storage.delete(request);
+            return reply(Status.OK, epoch, 0);
+        }
+        final boolean isCreation = request.operation() == Operation.CREATE;
+        // Only a copy creates a segment with generation 0. The keeper's guard has permitted what it replaces.
+        if (!isCreation || request.generation() != 0) {
+            final long stored = storage.generation(request);
+            // On any other generation, the write would hide that the segment differs from its siblings.
+            if (stored != request.expectedGeneration() && stored != request.generation()) {
+                return reply(Status.OTHER_GENERATION, epoch, stored);
+            }
+        }
+        if (isCreation) {
+            storage.create(request);
+        } else {
+            storage.write(request);
+        }
+        return reply(Status.OK, epoch, request.generation());
+    }
+
+    private static SegmentReply reply(final Status status, final long epoch, final long generation) {
+        return new SegmentReply(status, epoch, generation, NO_DATA, List.of());
+    }
+}

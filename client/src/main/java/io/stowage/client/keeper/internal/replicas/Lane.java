@@ -1,0 +1,111 @@
+package io.stowage.client.keeper.internal.replicas;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+
+/** The unfinished requests of one extent, in the order of the calls. Each starts when no earlier one conflicts with it. */
+final class Lane {
+    /** What a request counts for at least, which bounds their number. */
+    private static final long MIN_BYTES = 16 << 10;
+
+    final long id;
+
+    private final List<Request<?>> requests = new ArrayList<>(2);
+    private long bytes;
+    private long firstSent;
+    private long lastSent;
+
+    Lane(final long id) {
+        this.id = id;
+    }
+
+    static long costOf(final Request<?> request) {
+        return Math.max(MIN_BYTES, request.bytes());
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    boolean isEmpty() {
+        return requests.isEmpty();
+    }
+
+    void add(final Request<?> request) {
+        requests.add(request);
+        bytes += costOf(request);
+        startIfFree(requests.size() - 1);
+    }
+
+    private void startIfFree(final int index) {
+        final Request<?> request = requests.get(index);
+        if (!request.isQueued()) {
+            return;
+        }
+        // Backwards, because a queued write usually conflicts with its neighbour.
+        for (int i = index - 1; i >= 0; i--) {
+            if (!requests.get(i).hasEnded() && request.mustWaitFor(requests.get(i))) {
+                return;
+            }
+        }
+        request.start();
+    }
+
+    void onSent(final long generation) {
+        firstSent = firstSent == 0 ? generation : firstSent;
+        lastSent = generation;
+    }
+
+    /** Returns whether a generation is that of a write in this lane. No such write overlaps a running read. */
+    boolean hasSent(final long generation) {
+        return firstSent != 0 && generation >= firstSent && generation <= lastSent;
+    }
+
+    /** Fails the requests that wait for a write which cannot finish. */
+    void failQueued(final String reason) {
+        for (final Request<?> request : requests) {
+            if (request.isQueued()) {
+                request.answerWith(request.failure(reason));
+            }
+        }
+    }
+
+    /** Advances the requests, and adds the completions of their futures to a queue. Returns the amount of work done. */
+    int poll(final Queue<Runnable> completions) {
+        int work = 0;
+        boolean hasAnyEnded = false;
+        // By index, because the transport may add a request.
+        for (int i = 0; i < requests.size(); i++) {
+            final Request<?> request = requests.get(i);
+            if (hasAnyEnded) {
+                startIfFree(i);
+            }
+            work += request.poll(this);
+            collect(request, completions);
+            if (request.hasEnded()) {
+                hasAnyEnded = true;
+                bytes -= costOf(request);
+            }
+        }
+        if (hasAnyEnded) {
+            requests.removeIf(Request::hasEnded);
+        }
+        return work;
+    }
+
+    void failAll(final Exception cause, final Queue<Runnable> completions) {
+        for (final Request<?> request : requests) {
+            request.fail(cause);
+            collect(request, completions);
+        }
+        requests.clear();
+    }
+
+    private static void collect(final Request<?> request, final Queue<Runnable> completions) {
+        final Runnable completion = request.takeCompletion();
+        if (completion != null) {
+            completions.add(completion);
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.stowage.client.keeper.internal.replicas;
+
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentWrite;
+import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.client.keeper.internal.basics.Extents;
+import io.stowage.client.keeper.internal.calls.CallDispatcher;
+import io.stowage.client.keeper.internal.cluster.ChunkMap;
+import io.stowage.client.keeper.internal.cluster.Lease;
+import io.stowage.client.keeper.internal.listing.Listings;
+import io.stowage.client.keeper.internal.listing.SegmentGenerations;
+import io.stowage.client.keeper.internal.safety.EvidenceCollector;
+import io.stowage.client.keeper.internal.table.TableAccess;
+import io.stowage.client.keeper.internal.trust.Fencing;
+import io.stowage.client.keeper.internal.trust.TableProof;
+import io.stowage.client.keeper.internal.writes.WriteGate;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What a read or write needs from the keeper's other components and from the daemons. */
+@SuppressWarnings("doclint:missing")
+public final class ReplicaAccess {
+    static final String LOST = "it is lost, because no current replica remains";
+    static final String HELD = "the keeper holds its requests for a copy, the table or the server";
+
+    /** Marks a segment stale, like {@code ExtentKeeper.markStaleAsync}. */
+    public interface StaleMarks {
+        CompletableFuture<Boolean> mark(long extent, int chunk);
+    }
+
+    private final ReplicaLink link;
+    private final ReadOrder readOrder;
+    private final TableAccess table;
+    private final ChunkMap chunks;
+    private final Lease lease;
+    private final Fencing fencing;
+    private final TableProof proof;
+    private final WriteGate writes;
+    private final Listings listings;
+    private final SegmentGenerations differences;
+    private final EvidenceCollector evidence;
+    private final CallDispatcher errors;
+    private final StaleMarks marks;
+
+    public ReplicaAccess(
+            final ReplicaLink link,
+            final ReadOrder readOrder,
+            final TableAccess table,
+            final ChunkMap chunks,
+            final Lease lease,
+            final Fencing fencing,
+            final TableProof proof,
+            final WriteGate writes,
+            final Listings listings,
+            final SegmentGenerations differences,
+            final EvidenceCollector evidence,
+            final CallDispatcher errors,
+            final StaleMarks marks) {
+        ReplicaLink.requireFencing(fencing.isUsed());
+        this.link = link;
+        this.readOrder = readOrder;
+        this.table = table;
+        this.chunks = chunks;
+        this.lease = lease;
+        this.fencing = fencing;
+        this.proof = proof;
+        this.writes = writes;
+        this.listings = listings;
+        this.differences = differences;
+        this.evidence = evidence;
+        this.errors = errors;
+        this.marks = marks;
+    }
+
+    // Time and settings
+
+    long runningNs() {
+        return link.calls.runningNs();
+    }
+
+    long timeoutNs() {
+        return link.settings.timeoutNs;
+    }
+
+    int quorumOf(final Extent extent) {
+        return link.settings.quorumOf(extent.kind());
+    }
+
+    // The keeper
+
+    /** Returns false at startup, after a pause, and while a disk has shown that a successor may exist. */
+    boolean isActive() {
+        return lease.admitsWrites() && fencing.isReady();
+    }
+
+    /** Returns whether the extent's entry is about to change in a way that a write must wait for. */
+    boolean holdsWrites(final long id) {
+        return table.holdsWrites(id);
+    }
+
+    @Nullable
+    ExtentWrite tryWrite(final Request<?> request) {
+        return writes.tryWrite(request.id, request.offset, request.length);
+    }
+
+    List<Integer> readOrder(final @Nullable Extent extent) {
+        return readOrder.of(extent);
+    }
+
+    boolean isLost(final Extent extent) {
+        return evidence.collect(extent).isLost();
+    }
+
+    /** Returns whether a disk has data of an extent that the table cannot account for. */
+    boolean isUnexplained(final long id) {
+        return listings.isUnexplained(id);
+    }
+
+    long countAlive(final List<Integer> ids) {
+        return ids.stream().filter(chunks::isAlive).count();
+    }
+
+    /** Returns whether it is known that no current replica has a write of an earlier keeper that the table lacks. */
+    boolean isFreeOfEarlierWrites(final Extent extent) {
+        if (extent.generation() != 0) {
+            return link.generations.hasIssued(extent.generation());
+        }
+        return differences.isSettled(extent)
+                && extent.currentChunks().stream().allMatch(chunk -> listings.listedAt(chunk) > 0);
+    }
+
+    long nextGeneration(final Extent extent) {
+        final long generation = link.generations.next(fencing.epoch(), extent.generation());
+        proof.requireChanges(link.generations.neededChanges());
+        return generation;
+    }
+
+    /** Lets the keeper find out whether it was replaced, or must continue with a higher epoch. */
+    void onFenced(final Answer answer) {
+        fencing.onAnswer(answer.reply().epoch());
+    }
+
+    void setUnfinished(final long id, final @Nullable SegmentChange change) {
+        if (change == null) {
+            link.unfinishedWrites.remove(id);
+        } else {
+            link.unfinishedWrites.put(id, change);
+        }
+    }
+
+    // The table
+
+    @Nullable
+    Extent extent(final long id) {
+        return table.extent(id);
+    }
+
+    @Nullable
+    Extent extentToRead(final long id) {
+        return table.extentToRead(id);
+    }
+
+    CompletableFuture<Boolean> markStale(final long id, final Answer answer) {
+        errors.reportThrottled("use a replica of extent " + id, new IOException(answer.describe()));
+        return marks.mark(id, answer.chunk());
+    }
+
+    /** Has an outdated replica repaired, unless the layout has changed since {@code asked}. Nothing waits for the mark. */
+    void onBehind(final Extent asked, final Answer answer) {
+        final Extent now = table.extentToRead(asked.id());
+        if (now != null && now.kind().equals(asked.kind()) && Extents.isCurrentOn(now, answer.chunk())) {
+            final CompletableFuture<?> unused = markStale(asked.id(), answer);
+        }
+    }
+
+    /**
+     * Starts to give the table the generation of a replica that is ahead, as after a restart. The save is durable, because
+     * a replica that has not answered may lack that write, and must never be read once this one has been.
+     */
+    void adopt(final Extent asked, final long generation) {
+        final long id = asked.id();
+        if (!writes.isWriting(id)
+                && !writes.isCopying(id)
+                && !table.hasOpenChange(id)
+                && table.acceptsOwnChange(0)
+                && asked.equals(table.extent(id))) {
+            table.saveGenerations(List.of(new TableAccess.Raise(asked, generation)));
+        }
+    }
+
+    /** Starts to record a write. Returns null if that must wait for another change of the extent. */
+    @Nullable
+    CompletableFuture<Void> recordWrite(final long id, final long generation) {
+        return table.recordWrite(id, generation);
+    }
+
+    // The daemons
+
+    Answer read(final int chunk, final Extent extent, final long offset, final int length) {
+        final FencingToken token = new FencingToken(fencing.epoch(), 0);
+        return ask(
+                chunk,
+                disk -> link.calls.read(
+                        disk, extent.kind().tier(), extent.id(), token, extent.generation(), offset, length));
+    }
+
+    Answer write(final int chunk, final Extent extent, final FencingToken token, final SegmentChange change) {
+        final Operation operation = change.base() == 0 ? Operation.CREATE : Operation.WRITE;
+        return ask(chunk, disk -> link.calls.change(operation, disk, extent.kind(), extent.id(), token, change));
+    }
+
+    Answer fence(final int chunk) {
+        return ask(chunk, disk -> link.calls.fence(disk, fencing.epoch()));
+    }
+
+    private Answer ask(final int chunk, final Function<Chunk, CompletableFuture<SegmentReply>> call) {
+        final Chunk disk = chunks.get(chunk);
+        return new Answer(
+                chunk,
+                disk == null
+                        ? CompletableFuture.failedFuture(new IOException("its address is not known"))
+                        : call.apply(disk));
+    }
+}
