@@ -59,9 +59,9 @@ final class TutorialProject implements AutoCloseable {
                         "-Dmaven.repo.local.tail=" + System.getProperty("user.home") + "/.m2/repository")
                 .timeoutSeconds(3 * TIMEOUT_SECONDS);
 
-        final Path store = directory.resolve("src/main/java/Store.java");
+        final Path store = directory.resolve("src/main/java/SegmentFiles.java");
         final String correct = Files.readString(store);
-        Files.writeString(store, correct.replaceAll(".*markStale.*", ""));
+        Files.writeString(store, correct.replaceAll(".*force\\(.*", ""));
         assertThat(build.get().arguments("test").run().out())
                 .contains("BUILD FAILURE", line("Rule "), line("Repeat with "));
 
@@ -88,13 +88,13 @@ final class TutorialProject implements AutoCloseable {
                 Subprocess.of(launcher, "serve", "--dir", "server", "--port", "" + port)
                         .withoutEnvironment("STOWAGE_.*"));
         await("the server is up", () -> output("server").contains("serving cluster "));
+        final int dataPort = FreePorts.inARow(1);
         for (int disk = 1; disk <= 4; disk++) {
-            start("daemon-" + disk, java("Daemon", "datagram:localhost:" + (port + 1), "" + disk));
+            start("daemon-" + disk, java("Daemon", "datagram:localhost:" + (port + 1), "" + disk, "" + dataPort));
         }
         await("the disks are registered", () -> filesOnDisks("stowage-chunk").size() == 4);
 
-        assertThat(java("Allocate", channel).runChecked()).containsPattern("\\[[1-4], [1-4], [1-4]]");
-        final Process first = start("store", java("Store", channel, "hello"));
+        final Process first = start("store", java("Main", channel, "hello"));
         await("the text is stored", () -> output("store").contains("hello\n"));
         final List<Path> replicas = filesOnDisks(".*@.*");
         assertThat(replicas).hasSize(3);
@@ -111,7 +111,7 @@ final class TutorialProject implements AutoCloseable {
         final String lostChunk = replicas.getFirst().toString().replaceAll(".*@", "");
         await("the repair is saved", () -> isReplacedInTable(Integer.parseInt(lostChunk)));
         first.destroyForcibly().waitFor();
-        final Process second = start("store", java("Store", channel, "again"));
+        final Process second = start("store", java("Main", channel, "again"));
         await("both texts are read", () -> output("store").lines().toList().containsAll(List.of("hello", "again")));
 
         second.destroyForcibly().waitFor();
@@ -129,10 +129,10 @@ final class TutorialProject implements AutoCloseable {
 
     private void recoverTable(final String channel, final String lostChunk) throws Exception {
         Files.move(directory.resolve("table"), directory.resolve("lost-table"));
-        assertThat(java("Store", channel, "refused").run().out()).contains("rebuild it from the disks");
+        assertThat(java("Main", channel, "refused").run().out()).contains("rebuild it from the disks");
         assertThat(java("Rebuild", channel).runChecked()).contains("found: 2", "did not answer: [" + lostChunk + ']');
         java("Rebuild", channel, "apply", lostChunk).runChecked();
-        start("store", java("Store", channel, "recovered"));
+        start("store", java("Main", channel, "recovered"));
         await(
                 "all texts are read",
                 () -> output("store").lines().toList().containsAll(List.of("hello", "again", "recovered")));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,22 +18,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Keeps the tutorial in step with the code between the runs of {@link ReleaseIT}. */
 class TutorialTest {
     @Test
-    void shouldCompileForJava21WithAtMost270LinesOfStore(@TempDir final Path directory) throws IOException {
+    void shouldCompileForJava21AndLeaveTheRulesOfAWriteToTheSdk(@TempDir final Path directory) throws IOException {
         new TutorialProject(Path.of("../docs/coding/tutorial.md"), directory).close();
-        final List<String> arguments = new ArrayList<>(List.of(
-                "--release",
-                "21",
-                "-proc:none",
-                "-cp",
-                System.getProperty("java.class.path"),
-                directory + "/src/main/java/Allocate.java",
-                directory + "/src/main/java/Rebuild.java",
-                directory + "/src/test/java/StoreTest.java"));
-        int lines = 0;
-        for (final String name : List.of("DiskQueues", "Segments", "Store", "Daemon")) {
-            final Path file = directory.resolve("src/main/java/" + name + ".java");
-            arguments.add(file.toString());
-            lines += Files.readAllLines(file).size();
+        final List<String> arguments = new ArrayList<>(
+                List.of("--release", "21", "-proc:none", "-cp", System.getProperty("java.class.path")));
+        try (Stream<Path> files = Files.walk(directory.resolve("src"))) {
+            for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                arguments.add(file.toString());
+                assertThat(Files.readAllLines(file))
+                        .allMatch(line -> line.length() <= 120)
+                        .noneMatch(line -> line.matches(".*(tryWrite|markStale|raiseGeneration|Queue).*"));
+            }
         }
         final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
@@ -40,7 +36,6 @@ class TutorialTest {
                 ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
 
         assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
-        assertThat(lines).isLessThanOrEqualTo(270);
         assertThat(directory.resolve("pom.xml")).content().contains("<stowage.version>" + Version.text() + '<');
     }
 }
