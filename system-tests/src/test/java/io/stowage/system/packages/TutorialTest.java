@@ -20,8 +20,8 @@ class TutorialTest {
     @Test
     void shouldCompileForJava21AndLeaveTheRulesOfAWriteToTheSdk(@TempDir final Path directory) throws IOException {
         new TutorialProject(Path.of("../docs/coding/tutorial.md"), directory).close();
-        final List<String> arguments = new ArrayList<>(
-                List.of("--release", "21", "-proc:none", "-cp", System.getProperty("java.class.path")));
+        final List<String> arguments =
+                new ArrayList<>(List.of("--release", "21", "-proc:none", "-cp", System.getProperty("java.class.path")));
         try (Stream<Path> files = Files.walk(directory.resolve("src"))) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 arguments.add(file.toString());
