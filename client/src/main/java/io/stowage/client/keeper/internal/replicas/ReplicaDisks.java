@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The keeper's disks, made of the requests to single segments. */
 final class ReplicaDisks implements TieredDisks {
-    /** A small extent is copied in this many blocks, because writes wait during the last two. */
+    /** An extent that would fit in one block is divided into this many, so that writes can continue during its copy. */
     private static final int MIN_BLOCKS = 16;
 
     private static final int MIN_BLOCK_BYTES = 4 << 10;
@@ -74,6 +74,9 @@ final class ReplicaDisks implements TieredDisks {
 
     /** Returns a power of two, so that the blocks are aligned for direct I/O. */
     private static int blockBytes(final ExtentKind kind) {
+        if (kind.segmentBytes() > MAX_BLOCK_BYTES) {
+            return MAX_BLOCK_BYTES;
+        }
         return Math.clamp(Long.highestOneBit(kind.segmentBytes() / MIN_BLOCKS), MIN_BLOCK_BYTES, MAX_BLOCK_BYTES);
     }
 
