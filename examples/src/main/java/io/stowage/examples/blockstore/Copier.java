@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Moves the data of a rebuild, a move or a change of tier, one block at a time, while the volume is being written.
+ * Copies a shard, or converts an extent into shards or back, one block at a time, while the volume is being written.
  *
  * @param token lets a daemon refuse the late requests of an earlier copy.
  * @param firstIndex the shard index of the first destination.
@@ -34,10 +34,15 @@ record Copier(
     /** The pause at the start of each copy ({@code -DcopyMs}), which leaves slow disks time for volume I/O. */
     private static final long COPY_MS = Long.getLong("copyMs", 0);
 
+    /** Adds that pause to the step that creates a destination. */
+    static <T> CompletableFuture<T> paced(final CompletableFuture<T> creation) {
+        return creation.thenApplyAsync(
+                result -> result, CompletableFuture.delayedExecutor(COPY_MS, TimeUnit.MILLISECONDS));
+    }
+
     @Override
     public CompletableFuture<?> create() {
-        return onEach(destinations, chunk -> daemons.writeCopy("PUT", this, chunk, 0, new byte[0], 0))
-                .thenRunAsync(() -> {}, CompletableFuture.delayedExecutor(COPY_MS, TimeUnit.MILLISECONDS));
+        return paced(onEach(destinations, chunk -> daemons.writeCopy("PUT", this, chunk, 0, new byte[0], 0)));
     }
 
     @Override
@@ -63,7 +68,7 @@ record Copier(
 
     /** Returns a block's data for each destination, given that of the sources by shard index. */
     private byte[][] recode(final Map<Integer, byte[]> read) {
-        if (Shards.isCoded(extent) && target.equals(extent.kind())) {
+        if (target.equals(extent.kind())) {
             return new byte[][] {ErasureCode.shard(read, firstIndex)};
         }
         final byte[] data = Shards.isCoded(extent)

@@ -1,45 +1,45 @@
 package io.stowage.examples.blockstore;
 
 import io.stowage.client.keeper.Chunk;
-import io.stowage.client.keeper.Conversion;
-import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.Replicas;
+import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentTransport;
+import io.stowage.client.keeper.ShardWrite;
 import io.stowage.client.keeper.StoredSegment;
-import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The HTTP client of the {@link StorageDaemon}s. It reads and writes segments for the volumes, and copies, lists and
- * deletes them for the keeper. A store without tiers needs to implement only {@code Disks}.
+ * The HTTP client of the {@link StorageDaemon}s. It carries the SDK's requests, which is all that replicas need. It also
+ * reads and writes shards, and mirrors the catalog.
  */
-final class Daemons implements TieredDisks {
+final class Daemons implements SegmentTransport {
     private static final long TIMEOUT_SECONDS = 5;
 
-    /** The slowest preallocation to wait for. A retry starts over, so too short a timeout would fail every time. */
-    private static final int PREALLOCATED_BYTES_PER_SECOND = 2 << 20;
-
-    /** A higher generation comes from a damaged header, and must not use up those of all other extents. */
-    private static final long MAX_GENERATION = 1L << 55;
+    private static final int WRITE_QUORUM = 2;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final int manager;
-    private final AtomicLong highestListed = new AtomicLong();
+    private final Runnable replyListener;
 
     /** Thrown when the daemon's segment is older than the requested generation. */
     static final class StaleException extends RuntimeException {
@@ -51,10 +51,75 @@ final class Daemons implements TieredDisks {
         private static final long serialVersionUID = 1L;
     }
 
-    Daemons(final int manager) {
+    /** Creates a client that calls {@code replyListener} after each reply to a request of the SDK. */
+    Daemons(final int manager, final Runnable replyListener) {
         this.manager = manager;
+        this.replyListener = replyListener;
     }
 
+    /** Returns the settings for the keeper, and for a rebuild of its table. */
+    Replicas.Context replicas() {
+        return new Replicas.Context(this)
+                .writeQuorum(WRITE_QUORUM)
+                .timeoutNs(Waiter.TIMEOUT_NS)
+                .disks(replicas -> new ShardDisks(replicas, this));
+    }
+
+    @Override
+    public CompletableFuture<SegmentReply> send(final Chunk chunk, final SegmentRequest request) {
+        final HttpRequest.Builder builder = request(chunk, request.tier(), "segment", request.token())
+                .header("Operation", request.operation().name())
+                .header("Extent", String.valueOf(request.extent()))
+                .header("Generation", String.valueOf(request.expectedGeneration()))
+                .header("Next-Generation", String.valueOf(request.generation()))
+                .header("Offset", String.valueOf(request.offset()))
+                .header("Length", String.valueOf(request.length()))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(request.data()));
+        final boolean isListing = request.operation() == SegmentRequest.Operation.LIST;
+        if (isListing) {
+            // Much shorter than the SDK's timeout, because these disks are small.
+            builder.timeout(Duration.ofSeconds(TIMEOUT_SECONDS));
+        }
+        final var sent = http.sendAsync(builder.build(), HttpResponse.BodyHandlers.ofByteArray());
+        final var decoded = sent.thenApply(response -> decode(requireOk(response), isListing));
+        final boolean beginsCopy = request.operation() == SegmentRequest.Operation.CREATE && request.generation() == 0;
+        final CompletableFuture<SegmentReply> result = new CompletableFuture<>();
+        final var _ = (beginsCopy ? Copier.paced(decoded) : decoded).whenComplete((reply, failure) -> {
+            if (failure == null) {
+                result.complete(reply);
+            } else {
+                Errors.haltIfOutOfMemory(failure);
+                result.completeExceptionally(failure);
+            }
+            // Only now does a poll find the reply.
+            replyListener.run();
+        });
+        // Otherwise a request to a hung daemon would keep its body in memory.
+        final var _ = result.whenComplete((_, failure) -> {
+            if (failure instanceof CancellationException) {
+                sent.cancel(true);
+            }
+        });
+        return result;
+    }
+
+    private static SegmentReply decode(final HttpResponse<byte[]> response, final boolean isListing) {
+        final HttpHeaders headers = response.headers();
+        final List<StoredSegment> segments = isListing
+                ? rows(response)
+                        .map(words -> new StoredSegment(
+                                Long.parseLong(words[0]), Integer.parseInt(words[1]), Long.parseLong(words[2])))
+                        .toList()
+                : List.of();
+        return new SegmentReply(
+                SegmentReply.Status.valueOf(headers.firstValue("Status").orElseThrow()),
+                headers.firstValueAsLong("Epoch").orElseThrow(),
+                generation(response),
+                isListing ? new byte[0] : response.body(),
+                segments);
+    }
+
+    /** Reads a shard, or the source of a conversion into shards. */
     CompletableFuture<HttpResponse<byte[]>> read(
             final Chunk chunk, final Extent extent, final int offset, final int length, final FencingToken token) {
         return send(segment(chunk, extent.id(), extent.kind(), extent.indexOf(chunk.id()), token)
@@ -68,23 +133,13 @@ final class Daemons implements TieredDisks {
         return response.headers().firstValueAsLong("Generation").orElseThrow();
     }
 
-    CompletableFuture<?> write(
-            final Chunk chunk,
-            final Extent extent,
-            final int offset,
-            final byte[] data,
-            final long nextGeneration,
-            final FencingToken token) {
-        final int thickBytes = Layout.isThick(extent.kind()) ? Volume.EXTENT_BYTES : 0;
-        final long preallocationSeconds = extent.generation() == 0 ? thickBytes / PREALLOCATED_BYTES_PER_SECOND : 0;
-        return send(
-                segment(chunk, extent.id(), extent.kind(), extent.indexOf(chunk.id()), token)
-                        .header("Offset", String.valueOf(offset))
-                        .header("Thick", String.valueOf(thickBytes))
-                        .header("Generation", String.valueOf(extent.generation()))
-                        .header("Next-Generation", String.valueOf(nextGeneration))
-                        .PUT(HttpRequest.BodyPublishers.ofByteArray(data)),
-                TIMEOUT_SECONDS + preallocationSeconds);
+    CompletableFuture<?> write(final Chunk chunk, final ShardWrite turn, final int offset, final byte[] shard) {
+        final Extent extent = turn.extent();
+        return send(segment(chunk, extent.id(), extent.kind(), extent.indexOf(chunk.id()), turn.token())
+                .header("Offset", String.valueOf(offset))
+                .header("Generation", String.valueOf(extent.generation()))
+                .header("Next-Generation", String.valueOf(turn.generation()))
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(shard)));
     }
 
     /** Creates (PUT) or writes (POST) the destination of a copy. A thick one is allocated as its blocks arrive. */
@@ -103,75 +158,11 @@ final class Daemons implements TieredDisks {
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(data)));
     }
 
-    @Override
-    public CompletableFuture<Long> copy(final Copy copy) {
-        final Extent extent = copy.extent();
-        final List<Chunk> to = List.of(copy.destination());
-        return copy.inBlocks(
-                Copier.BLOCK_BYTES,
-                new Copier(this, copy.token(), extent, copy.sources(), extent.kind(), to, copy.index()));
-    }
-
-    @Override
-    public CompletableFuture<Long> convert(final Conversion conversion) {
-        final Extent extent = conversion.extent();
-        final List<Chunk> from = conversion.sources().subList(0, extent.kind().needed());
-        return conversion.inBlocks(
-                Copier.BLOCK_BYTES,
-                new Copier(this, conversion.token(), extent, from, conversion.target(), conversion.destinations(), 0));
-    }
-
-    @Override
-    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
-        return listing(chunk, tier).thenApply(rows -> {
-            final List<StoredSegment> segments = rows.map(words -> new StoredSegment(
-                            Long.parseLong(words[1]), Integer.parseInt(words[0]), Long.parseLong(words[2])))
-                    .toList();
-            segments.stream()
-                    .filter(segment -> segment.generation() < MAX_GENERATION)
-                    .forEach(segment -> highestListed.accumulateAndGet(segment.generation(), Math::max));
-            return segments;
-        });
-    }
-
-    /** Returns the highest generation in any listing so far. */
-    long highestListed() {
-        return highestListed.get();
-    }
-
-    @Override
-    public CompletableFuture<Map<Long, Integer>> listShardIndexes(final Chunk chunk, final Tier tier) {
-        return listing(chunk, tier)
-                .thenApply(rows -> rows.filter(
-                                words -> Integer.parseInt(words[0]) == chunk.id() && !words[3].equals("-1"))
+    CompletableFuture<Map<Long, Integer>> shardIndexes(final Chunk chunk, final Tier tier) {
+        return send(request(chunk, tier, "shards", FencingToken.NONE))
+                .thenApply(response -> rows(response)
                         .collect(
-                                Collectors.toMap(words -> Long.valueOf(words[1]), words -> Integer.valueOf(words[3]))));
-    }
-
-    private CompletableFuture<Stream<String[]>> listing(final Chunk chunk, final Tier tier) {
-        return send(request(chunk, tier, "", FencingToken.NONE))
-                .thenApply(response -> text(response).lines().map(line -> line.split(" ", -1)));
-    }
-
-    @Override
-    public boolean usesFencing() {
-        return true;
-    }
-
-    @Override
-    public CompletableFuture<Long> fence(final Chunk chunk, final long epoch) {
-        return put(chunk, "fence", "", new FencingToken(epoch, 0)).thenApply(Long::valueOf);
-    }
-
-    @Override
-    public CompletableFuture<?> delete(final Chunk chunk, final Tier tier, final long extent) {
-        return deleteFenced(chunk, tier, extent, FencingToken.NONE);
-    }
-
-    @Override
-    public CompletableFuture<?> deleteFenced(
-            final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
-        return send(request(chunk, tier, extent, token).DELETE());
+                                Collectors.toMap(words -> Long.valueOf(words[0]), words -> Integer.valueOf(words[1]))));
     }
 
     CompletableFuture<String> catalog(final Chunk chunk) {
@@ -199,13 +190,9 @@ final class Daemons implements TieredDisks {
     }
 
     private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request) {
-        return send(request, TIMEOUT_SECONDS);
-    }
-
-    private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request, final long timeoutSeconds) {
         final var sent = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         return sent.copy()
-                .orTimeout(timeoutSeconds, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .whenComplete((_, failure) -> {
                     if (failure != null) {
                         Errors.haltIfOutOfMemory(failure);
@@ -213,12 +200,20 @@ final class Daemons implements TieredDisks {
                         sent.cancel(true);
                     }
                 })
-                .thenApply(response -> switch (response.statusCode()) {
-                    case HttpURLConnection.HTTP_OK -> response;
-                    case HttpURLConnection.HTTP_CONFLICT -> throw new StaleException();
-                    case HttpURLConnection.HTTP_PRECON_FAILED -> throw new SupersededException();
-                    default -> throw new IllegalStateException(text(response).strip());
-                });
+                .thenApply(Daemons::requireOk);
+    }
+
+    private static HttpResponse<byte[]> requireOk(final HttpResponse<byte[]> response) {
+        return switch (response.statusCode()) {
+            case HttpURLConnection.HTTP_OK -> response;
+            case HttpURLConnection.HTTP_CONFLICT -> throw new StaleException();
+            case HttpURLConnection.HTTP_PRECON_FAILED -> throw new SupersededException();
+            default -> throw new IllegalStateException(text(response).strip());
+        };
+    }
+
+    private static Stream<String[]> rows(final HttpResponse<byte[]> response) {
+        return text(response).lines().map(line -> line.split(" ", -1));
     }
 
     private static String text(final HttpResponse<byte[]> response) {

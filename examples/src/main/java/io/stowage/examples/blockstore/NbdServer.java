@@ -12,10 +12,16 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import org.agrona.CloseHelper;
 
 /**
  * Serves one connection of the network block device (NBD) protocol: the {@link NbdHandshake}, then reads and writes
- * with NBD's simple replies.
+ * with NBD's simple replies. Each request has a thread of its own, so they overlap, and may end in any order.
  */
 final class NbdServer {
     private static final int REQUEST_MAGIC = 0x25609513;
@@ -28,11 +34,19 @@ final class NbdServer {
     private static final int ENOSPC = 28;
     private static final int MAX_BYTES = 32 << 20;
 
+    /** The data of a connection's requests in flight. Further ones wait in the socket. */
+    private static final int WINDOW_BYTES = 16 << 20;
+
+    private static final int MAX_REQUESTS = 64;
+
+    private final Socket socket;
+    private final Semaphore window = new Semaphore(WINDOW_BYTES);
     private final Volumes volumes;
     private final DataInputStream in;
     private final DataOutputStream out;
 
     private NbdServer(final Socket socket, final Volumes volumes) throws IOException {
+        this.socket = socket;
         this.volumes = volumes;
         socket.setTcpNoDelay(true);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -56,19 +70,22 @@ final class NbdServer {
     }
 
     private static void serve(final Socket socket, final Volumes volumes) {
-        try (socket) {
+        // Closing the executor waits for the requests in flight, as NBD's disconnect requires.
+        try (socket;
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             final NbdServer server = new NbdServer(socket, volumes);
             final Volume volume = new NbdHandshake(volumes, server.in, server.out).negotiate();
-            while (volume != null && server.serveRequest(volume)) {
-                server.out.flush();
+            boolean isOpen = volume != null;
+            while (isOpen) {
+                isOpen = server.startRequest(Objects.requireNonNull(volume), threads);
             }
         } catch (final IOException | InterruptedException _) {
             // The client disconnected.
         }
     }
 
-    /** Reads and serves one request. Returns false if the connection must be closed. */
-    private boolean serveRequest(final Volume volume) throws IOException, InterruptedException {
+    /** Reads one request, and starts to serve it. Returns false if the connection must be closed. */
+    private boolean startRequest(final Volume volume, final Executor threads) throws IOException, InterruptedException {
         final int magic = in.readInt();
         final int command = in.readInt() & 0xFFFF;
         final long cookie = in.readLong();
@@ -78,21 +95,39 @@ final class NbdServer {
         if (magic != REQUEST_MAGIC || command == CMD_DISC || (command == CMD_WRITE && !isValid)) {
             return false;
         }
-        final byte[] data = new byte[isValid ? length : 0];
+        final int bytes = isValid ? length : 0;
+        final int share = Math.clamp(bytes, WINDOW_BYTES / MAX_REQUESTS, WINDOW_BYTES);
+        window.acquire(share);
+        final byte[] data = new byte[bytes];
         if (command == CMD_WRITE) {
             in.readFully(data);
         }
-        final int error;
-        if (isValid && offset >= 0 && offset <= volume.bytes() - length) {
-            error = transfer(volume, command == CMD_WRITE, offset, data);
-        } else {
-            error = command == CMD_WRITE ? ENOSPC : EINVAL;
-        }
+        final boolean isInRange = isValid && offset >= 0 && offset <= volume.bytes() - length;
+        threads.execute(() -> {
+            boolean isAnswered = false;
+            try {
+                final int refusal = command == CMD_WRITE ? ENOSPC : EINVAL;
+                final int error = isInRange ? transfer(volume, command == CMD_WRITE, offset, data) : refusal;
+                reply(cookie, error, command == CMD_READ && error == 0 ? data : new byte[0]);
+                isAnswered = true;
+            } catch (final IOException | InterruptedException _) {
+                // The client disconnected, or this manager was replaced.
+            } finally {
+                if (!isAnswered) {
+                    CloseHelper.quietClose(socket);
+                }
+                window.release(share);
+            }
+        });
+        return true;
+    }
+
+    private synchronized void reply(final long cookie, final int error, final byte[] data) throws IOException {
         out.writeInt(REPLY_MAGIC);
         out.writeInt(error);
         out.writeLong(cookie);
-        out.write(data, 0, command == CMD_READ && error == 0 ? length : 0);
-        return true;
+        out.write(data);
+        out.flush();
     }
 
     /** Reads or writes the range one extent at a time. Returns 0 or an NBD error code. */

@@ -95,7 +95,7 @@ public final class TableTool {
         final Path scratch = Files.createTempDirectory("rebuild");
         try (SqlExtentTable table = Tables.openForRebuild(location, applies ? Path.of(location) : scratch);
                 BlockingOperator server = Sessions.connect(session)) {
-            final Daemons daemons = new Daemons(session.senderId());
+            final Daemons daemons = new Daemons(session.senderId(), () -> {});
             final Map<Integer, CompletableFuture<String>> copies = new TreeMap<>();
             server.chunks().stream()
                     .filter(row -> row.adminState() != AdminState.REMOVED)
@@ -103,12 +103,10 @@ public final class TableTool {
                             row.chunk(), row.ip(), row.port(), row.health(), row.adminState(), row.isolation()))
                     .forEach(chunk -> copies.put(chunk.id(), daemons.catalog(chunk)));
             final Catalog catalog = draftCatalog(table, copies.values());
-            final RebuildPlan plan = new TableRebuild(table, daemons, (extent, tier) -> {
+            final RebuildPlan plan = new TableRebuild(table, daemons.replicas(), (extent, tier) -> {
                         final ExtentPolicy policy = catalog.policy(Volume.volumeOf(extent));
                         return tier == Tier.CAPACITY ? policy.capacity() : policy.performance();
                     })
-                    .uniqueGenerations(true)
-                    .writeQuorum(Segments.WRITE_QUORUM)
                     .confirmKinds(areKindsConfirmed)
                     .confirmSurplus(confirmedSurplus)
                     .plan(session, server);

@@ -137,8 +137,6 @@ public final class VolumeService {
                 printedTenths = tenths;
                 progress.println(10 * tenths + " %");
             }
-            // The lock is not fair: let other requests have it.
-            Thread.sleep(1);
         }
     }
 }

@@ -4,7 +4,6 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
-import io.stowage.client.keeper.ExtentWrite;
 import io.stowage.client.keeper.Location;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.sql.SqlExtentTable;
@@ -24,8 +23,8 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates, reads, writes and deletes volumes. One lock guards the table and the keeper, so one request runs at a time.
- * A request releases the lock while it waits for the table or for a retry, so other requests go on meanwhile.
+ * Creates, reads, writes and deletes volumes. One lock guards the table and the keeper. Each request has a thread, which
+ * releases the lock while it waits for the disks, the table or a retry, so other requests go on meanwhile.
  */
 final class Volumes implements AutoCloseable {
     /** Limits memory use, because each copy passes four blocks at a time through this process. */
@@ -48,14 +47,10 @@ final class Volumes implements AutoCloseable {
     private final SqlExtentTable table;
     private final Catalog catalog;
     private final ExtentKeeper keeper;
-    private final Segments segments;
     private final Shards shards;
     private final MetadataMirror mirror;
     private final Waiter waiter = new Waiter(this, this::poll);
     private final Set<Integer> chunks = new HashSet<>();
-
-    /** The extents with a write in progress. A second write must wait, or it would create the segments again. */
-    private final Set<Long> writing = new HashSet<>();
 
     /** Held until a change of the catalog is durable, because the next one must see it. */
     private final Lock catalogLock = new ReentrantLock();
@@ -72,9 +67,9 @@ final class Volumes implements AutoCloseable {
         }
         catalog = new Catalog(table.properties(), (key, value) -> waiter.await(table.setPropertyAsync(key, value)));
         this.table = table.policies(extent -> catalog.policy(Volume.volumeOf(extent.id())));
-        final Daemons daemons = new Daemons(session.senderId());
+        final Daemons daemons = new Daemons(session.senderId(), waiter::wake);
         mirror = new MetadataMirror(table, daemons);
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, daemons)
+        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, daemons.replicas())
                 .asyncTableChanges(true)
                 .chunkListener(chunk -> {
                     chunks.add(chunk.id());
@@ -90,22 +85,19 @@ final class Volumes implements AutoCloseable {
                 .attachmentDelayNs(POLICY_NS)
                 .policyScanIntervalNs(POLICY_NS)
                 .compareIntervalNs(TimeUnit.SECONDS.toNanos(10)));
-        segments = new Segments(table, daemons, keeper);
-        shards = new Shards(segments);
+        shards = new Shards(table, daemons, keeper, waiter);
         catalog.volumes().values().forEach(this::prefetch);
     }
 
     /** Polls until that fails. */
-    synchronized void run() throws IOException, InterruptedException {
+    void run() throws IOException {
         try {
             deleteExtents();
         } catch (final TableException failure) {
             // The next deletion or start repeats it.
             Errors.report(failure);
         }
-        while (true) {
-            wait(poll() > 0 ? 1 : 10);
-        }
+        waiter.pollForever();
     }
 
     /** Polls the keeper, and returns the amount of work done. Throws if this manager must stop serving. */
@@ -259,7 +251,7 @@ final class Volumes implements AutoCloseable {
         }
     }
 
-    private void deleteExtents() throws IOException {
+    private synchronized void deleteExtents() throws IOException {
         final List<List<Long>> batches = table.extents().stream()
                 .map(Extent::id)
                 .filter(id -> catalog.wasDeleted(Volume.volumeOf(id)))
@@ -275,38 +267,22 @@ final class Volumes implements AutoCloseable {
      * Reads a range of a volume that lies within one extent, retrying for up to three minutes. Unwritten extents read
      * as zeros, and lost or unknown ones fail at once.
      */
-    synchronized byte[] read(final Volume volume, final long offset, final int length)
-            throws IOException, InterruptedException {
+    byte[] read(final Volume volume, final long offset, final int length) throws IOException, InterruptedException {
+        final long id = volume.extentAt(offset);
         final int at = (int) (offset % Volume.EXTENT_BYTES);
-        keeper.touch(volume.extentAt(offset));
         for (final long startNs = System.nanoTime(); ; waiter.pause(startNs)) {
-            final Extent extent = extent(volume, offset);
-            if (extent == null || extent.generation() == 0) {
-                if (isStillActive(volume.extentAt(offset))) {
-                    return new byte[length];
+            try {
+                final Extent extent = extent(volume, offset);
+                final byte[] data = extent != null && Shards.isCoded(extent)
+                        ? shards.read(id, at, length)
+                        : waiter.request(() -> keeper.replicas().read(id, at, length));
+                if (data != null) {
+                    return data;
                 }
-                continue;
+                requireNotLost(id);
+            } catch (final UnsupportedOperationException _) {
+                // The extent was converted while the request waited.
             }
-            if (Shards.isCoded(extent) && writing.contains(extent.id())) {
-                // A shard may have missed that write, and would be decoded together with one that has it.
-                continue;
-            }
-            final byte[] data =
-                    Shards.isCoded(extent) ? shards.read(extent, at, length) : segments.read(extent, at, length);
-            if (data != null) {
-                return data;
-            }
-            requireNotIn("lost", keeper.lostExtents(), extent.id());
-        }
-    }
-
-    /**
-     * Checks for a successor, which may have written an extent that is unwritten in this table. After a freeze, the
-     * keeper waits for the server to confirm this manager. Otherwise the daemons know of a successor before the keeper.
-     */
-    private boolean isStillActive(final long id) {
-        try (ExtentWrite confirmed = keeper.tryWrite(id, 0, 0)) {
-            return confirmed != null && segments.isUnfenced(chunks, confirmed.token());
         }
     }
 
@@ -314,45 +290,34 @@ final class Volumes implements AutoCloseable {
      * Writes a range of a volume that lies within one extent, retrying for up to three minutes. Allocates the extent if
      * needed, and throws a {@link StowageException} if there is no free space for it.
      */
-    synchronized void write(final Volume volume, final long offset, final byte[] data)
-            throws IOException, InterruptedException {
+    void write(final Volume volume, final long offset, final byte[] data) throws IOException, InterruptedException {
         final long id = volume.extentAt(offset);
+        final int at = (int) (offset % Volume.EXTENT_BYTES);
         for (final long startNs = System.nanoTime(); ; waiter.pause(startNs)) {
             try {
-                if (extent(volume, offset) == null) {
-                    allocate(volume, offset, offset + 1, startNs);
-                }
-                keeper.touch(id);
-                if (tryWrite(id, (int) (offset % Volume.EXTENT_BYTES), data)) {
+                if (!Shards.isCoded(allocatedExtent(volume, offset, startNs))) {
+                    waiter.request(() -> keeper.replicas().write(id, at, data));
                     return;
                 }
+                if (shards.write(id, at, data)) {
+                    return;
+                }
+                requireNotLost(id);
+            } catch (final UnsupportedOperationException _) {
+                // The extent was converted while the request waited.
             } catch (final TableException _) {
-                // Retried like an unresponsive disk, because a guest's file system copes with a delay, but not an
-                // error.
+                // A failed allocation is retried, because a guest's file system copes with a delay, but not an error.
             }
-            requireNotIn("lost", keeper.lostExtents(), id);
         }
     }
 
-    /** Returns true once the write is durable on the disks and in the table, and false if it must be repeated. */
-    private boolean tryWrite(final long id, final int at, final byte[] data) throws IOException {
-        if (!writing.add(id)) {
-            return false;
+    private synchronized Extent allocatedExtent(final Volume volume, final long offset, final long startNs)
+            throws IOException, InterruptedException {
+        Extent extent;
+        while ((extent = extent(volume, offset)) == null) {
+            allocate(volume, offset, offset + 1, startNs);
         }
-        try (ExtentWrite write = keeper.tryWrite(id, at, data.length)) {
-            final Extent extent = table.extent(id);
-            if (write == null || extent == null) {
-                return false;
-            }
-            return waiter.await(
-                    Shards.isCoded(extent)
-                            ? shards.write(extent, at, data, write.token())
-                            : segments.write(extent, at, _ -> data, write.token()));
-        } catch (final StowageException stopped) {
-            throw new IOException(stopped);
-        } finally {
-            writing.remove(id);
-        }
+        return extent;
     }
 
     /** Allocates the extents from byte offset {@code from} up to {@code to} (exclusive), and waits for them. */
@@ -380,18 +345,18 @@ final class Volumes implements AutoCloseable {
         waiter.await(allocated);
     }
 
-    /**
-     * Returns the extent at an offset, or null if it is not allocated. Also polls the keeper, because a stream of
-     * requests could starve {@link #run} of the lock.
-     */
-    private @Nullable Extent extent(final Volume volume, final long offset) throws IOException {
-        poll();
+    /** Returns the extent at an offset, or null if it is not allocated. */
+    private synchronized @Nullable Extent extent(final Volume volume, final long offset) throws IOException {
         requireNotDeleted(volume);
         final Extent extent = table.extent(volume.extentAt(offset));
         if (extent == null || extent.generation() == 0) {
             requireNotIn("unknown", keeper.unknownExtents(), volume.extentAt(offset));
         }
         return extent;
+    }
+
+    private synchronized void requireNotLost(final long id) throws IOException {
+        requireNotIn("lost", keeper.lostExtents(), id);
     }
 
     private static void requireNotIn(final String state, final List<Long> ids, final long extent) throws IOException {

@@ -4,20 +4,35 @@ import io.stowage.client.StowageException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a request wait without holding the lock of {@link Volumes}, so that other requests go on meanwhile. Whatever the
  * request has read from the table may have changed afterwards.
  */
-record Waiter(Object lock, Poller poller) {
-    private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(3);
+final class Waiter {
+    static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(3);
 
-    /** Polls the keeper, which completes the futures of its table. */
+    private static final long BUSY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long IDLE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long FOLLOWER_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Object lock;
+    private final Poller poller;
+
+    /** The threads that wait for the keeper. The first one polls for all of them, and is woken by each reply. */
+    private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
+
+    /** Polls the keeper, which completes the futures of its table and its replicas. Returns the amount of work done. */
     interface Poller {
-        void poll() throws IOException;
+        int poll() throws IOException;
     }
 
     /** Thrown when a change of the table has failed, or its outcome is unknown. The change may be repeated. */
@@ -29,9 +44,74 @@ record Waiter(Object lock, Poller poller) {
         }
     }
 
+    Waiter(final Object lock, final Poller poller) {
+        this.lock = lock;
+        this.poller = poller;
+    }
+
+    Object lock() {
+        return lock;
+    }
+
+    /** Causes a poll. Any thread may call it, and it never blocks. */
+    void wake() {
+        LockSupport.unpark(waiting.peek());
+    }
+
+    /** Polls until that fails. The caller does not hold the lock. */
+    void pollForever() throws IOException {
+        pollUntil(new CompletableFuture<>());
+    }
+
     /**
-     * Waits until a change of the table is durable. There is no timeout, because the change could still take effect
-     * after it.
+     * Makes a call to the keeper, and waits for its result. The caller does not hold the lock.
+     *
+     * @throws UnsupportedOperationException if the extent has been converted into shards or back.
+     */
+    <T extends @Nullable Object> T request(final Supplier<CompletableFuture<T>> call) throws IOException {
+        final CompletableFuture<T> result;
+        synchronized (lock) {
+            result = call.get();
+        }
+        try {
+            pollUntil(result);
+        } finally {
+            result.cancel(false);
+        }
+        if (!result.isCompletedExceptionally()) {
+            return result.join();
+        }
+        // If the keeper was replaced, this says so.
+        poller.poll();
+        if (result.exceptionNow() instanceof UnsupportedOperationException converted) {
+            throw converted;
+        }
+        throw new IOException(result.exceptionNow().getMessage(), result.exceptionNow());
+    }
+
+    private void pollUntil(final CompletableFuture<?> result) throws IOException {
+        final Thread self = Thread.currentThread();
+        final var _ = result.whenComplete((_, _) -> LockSupport.unpark(self));
+        waiting.add(self);
+        try {
+            while (!result.isDone()) {
+                final int work = poller.poll();
+                if (self.isInterrupted()) {
+                    throw new InterruptedIOException();
+                }
+                final long leaderPauseNs = work > 0 || waiting.size() > 1 ? BUSY_PAUSE_NS : IDLE_PAUSE_NS;
+                LockSupport.parkNanos(self.equals(waiting.peek()) ? leaderPauseNs : FOLLOWER_PAUSE_NS);
+            }
+        } finally {
+            waiting.remove(self);
+            // Another thread may be the first now, or a reply may have woken this one in vain.
+            wake();
+        }
+    }
+
+    /**
+     * Waits until a change of the table is durable. The caller holds the lock. There is no timeout, because the change
+     * could still take effect after it.
      *
      * @throws StowageException if the server has refused an allocation.
      */
@@ -60,7 +140,9 @@ record Waiter(Object lock, Poller poller) {
         if (System.nanoTime() - startNs > TIMEOUT_NS) {
             throw new IOException("the disks, the server or the table stayed unavailable; see stowage health");
         }
-        lock.wait(pauseMs(startNs));
+        synchronized (lock) {
+            lock.wait(pauseMs(startNs));
+        }
     }
 
     private static long pauseMs(final long startNs) {

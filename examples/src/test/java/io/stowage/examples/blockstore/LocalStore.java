@@ -1,7 +1,16 @@
 package io.stowage.examples.blockstore;
 
 import io.stowage.client.SessionContext;
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.codecs.AdminState;
+import io.stowage.codecs.Health;
+import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.Tier;
 import io.stowage.examples.SmallServer;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.StandaloneServer;
@@ -12,6 +21,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -68,6 +78,15 @@ final class LocalStore implements AutoCloseable {
     /** Returns a future that completes when the daemon of a disk would exit. */
     Future<?> daemonLoop(final int n) {
         return daemonLoops.get(n - 1);
+    }
+
+    /** Sends a request of the SDK for extent 1 to the first daemon. */
+    CompletableFuture<SegmentReply> send(final Operation operation, final int manager, final FencingToken token) {
+        final Chunk chunk = new Chunk(1, "127.0.0.1", port, Health.HEALTHY, AdminState.IN_USE, Isolation.NONE);
+        return new Daemons(manager, () -> {})
+                .send(
+                        chunk,
+                        new SegmentRequest(operation, manager, 1, Tier.CAPACITY, 1, token, 0, 0, 0, 0, new byte[0]));
     }
 
     Path disk(final int n) {

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.keeper.Chunk;
-import io.stowage.codecs.AdminState;
-import io.stowage.codecs.Health;
-import io.stowage.codecs.Isolation;
+import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.sqlite.SqliteExtentTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -139,8 +137,7 @@ class RecoveryTest {
     @Test
     void shouldRetryAFencedWriteWithoutMarkingTheSegmentStale() throws Exception {
         final Volume volume = written("disk", VolumeType.THIN);
-        final Chunk chunk = new Chunk(1, "127.0.0.1", store.port, Health.HEALTHY, AdminState.IN_USE, Isolation.NONE);
-        new Daemons(1).fence(chunk, 1L << 40).join();
+        fenceFirstDisk(1L << 40);
 
         store.volumes().write(volume, 1, DATA);
 
@@ -165,14 +162,18 @@ class RecoveryTest {
     @Test
     void shouldNotReadZerosWhileTheFirstDaemonHasAHigherEpoch() throws Exception {
         final Volume volume = store.volumes().create("disk", 1 << 20, VolumeType.THIN);
-        final Chunk chunk = new Chunk(1, "127.0.0.1", store.port, Health.HEALTHY, AdminState.IN_USE, Isolation.NONE);
-        final long foreignEpoch = new Daemons(1).fence(chunk, 1L << 40).join();
+        final long foreignEpoch = fenceFirstDisk(1L << 40);
 
         assertThat(store.volumes().read(volume, 0, 1)).containsOnly(0);
 
-        assertThat(new Daemons(1).fence(chunk, 0).join())
+        assertThat(fenceFirstDisk(0))
                 .as("the server has confirmed the keeper, which has skipped past that epoch")
                 .isGreaterThan(foreignEpoch);
+    }
+
+    /** Returns the highest epoch that the disk has seen. */
+    private long fenceFirstDisk(final long epoch) {
+        return store.send(Operation.FENCE, 1, new FencingToken(epoch, 0)).join().epoch();
     }
 
     private void poll() throws IOException, InterruptedException {

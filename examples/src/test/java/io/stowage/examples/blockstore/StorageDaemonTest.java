@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentRequest.Operation;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -49,7 +52,7 @@ class StorageDaemonTest {
                     .isFalse();
             assertThat(accepts(store, "DELETE", 2)).as("a late deletion").isFalse();
 
-            for (final String method : List.of("GET", "PUT", "POST", "DELETE")) {
+            for (final String method : List.of("GET", "PUT", "POST")) {
                 final HttpRequest replaced = segment(store)
                         .setHeader("Epoch", "4")
                         .header("Sequence", "9")
@@ -168,6 +171,12 @@ class StorageDaemonTest {
 
     private boolean accepts(final LocalStore store, final String method, final int sequence)
             throws IOException, InterruptedException {
+        if (method.equals("DELETE")) {
+            // Deletions are requests of the SDK, which share the fence with those for shards.
+            return store.send(Operation.DELETE, 2, new FencingToken(5, sequence))
+                    .handle((reply, failure) -> failure == null && reply.status() == SegmentReply.Status.OK)
+                    .join();
+        }
         final HttpRequest request = segment(store)
                 .setHeader("Sequence", String.valueOf(sequence))
                 .method(method, HttpRequest.BodyPublishers.ofString("data"))
