@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A table that, like the SQL tables, keeps later generations in memory only. A test can hold or fail its commits. */
-final class MemoryTable implements ExtentTable {
+/** A table whose commits a test can hold or fail. */
+class MemoryTable implements ExtentTable {
     /** What happens to the asynchronous changes. */
     enum Commits {
         STORED,
@@ -38,9 +38,17 @@ final class MemoryTable implements ExtentTable {
     Commits commits = Commits.STORED;
     ExtentPolicy policy = ExtentPolicy.NONE;
 
+    /** Like the SQL tables, it keeps an extent's later generations in memory only. */
+    static final class Recording extends MemoryTable {
+        @Override
+        public CompletableFuture<Void> recordWriteAsync(final long id, final long generation) {
+            return raiseGeneration(id, generation);
+        }
+    }
+
     /** Returns what a restart finds. */
     MemoryTable afterCrash() {
-        final MemoryTable next = new MemoryTable();
+        final MemoryTable next = this instanceof Recording ? new Recording() : new MemoryTable();
         next.shown.putAll(durable);
         next.durable.putAll(durable);
         next.deleted.addAll(deleted);
@@ -122,8 +130,7 @@ final class MemoryTable implements ExtentTable {
         return submit(() -> saveTableIdentity(next));
     }
 
-    @Override
-    public CompletableFuture<Void> recordWriteAsync(final long id, final long generation) {
+    final CompletableFuture<Void> raiseGeneration(final long id, final long generation) {
         final Runnable raise = () ->
                 shown.computeIfPresent(id, (_, now) -> now.withGeneration(Math.max(generation, now.generation())));
         if (generation(id) > 0) {

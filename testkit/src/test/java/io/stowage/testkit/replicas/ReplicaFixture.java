@@ -39,7 +39,7 @@ abstract class ReplicaFixture {
     private final Map<List<Object>, MemoryStorage> storages = new HashMap<>();
     private long lastId;
 
-    MemoryTable table = new MemoryTable();
+    MemoryTable table = newTable();
     FaultyNetwork network;
     ExtentKeeper keeper;
     Replicas replicas;
@@ -57,6 +57,10 @@ abstract class ReplicaFixture {
                 keeper.poll();
             }
         });
+    }
+
+    MemoryTable newTable() {
+        return new MemoryTable.Recording();
     }
 
     final FaultyNetwork newNetwork() {
