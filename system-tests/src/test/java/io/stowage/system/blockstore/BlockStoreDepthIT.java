@@ -40,16 +40,17 @@ class BlockStoreDepthIT {
                 NbdPrograms programs = new NbdPrograms(scratch, store)) {
             // given
             store.request("PUT", "/disk/256M/thick");
-            rate(programs, "write", DEPTH, 15);
+            // Each daemon needs thousands of requests until its code is compiled.
+            programs.fio(programs.uri("disk"), "--name=warm --rw=randwrite --bs=4k --io_size=40m --iodepth=16 " + SIZE);
             proxy.takePeakWrites();
 
             // when
-            final double serialWrites = rate(programs, "write", 1, 8);
+            final double serialWrites = rate(programs, "write", 1);
             final int serialPeak = proxy.takePeakWrites();
-            final double deepWrites = rate(programs, "write", DEPTH, 8);
+            final double deepWrites = rate(programs, "write", DEPTH);
             final int deepPeak = proxy.takePeakWrites();
             print("write", serialWrites, deepWrites);
-            print("read", rate(programs, "read", 1, 8), rate(programs, "read", DEPTH, 8));
+            print("read", rate(programs, "read", 1), rate(programs, "read", DEPTH));
 
             // then
             assertThat(serialPeak).as("the replicas of one write").isEqualTo(REPLICAS);
@@ -64,10 +65,10 @@ class BlockStoreDepthIT {
     }
 
     /** Returns the IOPS of random 4 KiB requests to all extents of the volume. */
-    private static double rate(final NbdPrograms programs, final String direction, final int depth, final int seconds)
+    private static double rate(final NbdPrograms programs, final String direction, final int depth)
             throws IOException {
-        final String options = "--name=rate --bs=4k --time_based --rw=rand%s --iodepth=%d --runtime=%d %s"
-                .formatted(direction, depth, seconds, SIZE);
+        final String options = "--name=rate --bs=4k --time_based --rw=rand%s --iodepth=%d --runtime=8 %s"
+                .formatted(direction, depth, SIZE);
         return programs.fio(programs.uri("disk"), options)
                 .at("/0/" + direction + "/iops")
                 .asDouble();
