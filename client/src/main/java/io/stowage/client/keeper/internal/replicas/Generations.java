@@ -15,38 +15,20 @@ final class Generations {
     static final long FIRST = 1L << 52;
 
     /**
-     * Higher generations come from a clock in nanoseconds or a damaged segment. They have their own counter, so that they
-     * neither spread to other extents nor use up the table's versions.
+     * Higher generations come from a clock in nanoseconds or a damaged segment. They must neither spread to other extents
+     * nor use up the table's versions. Such an extent keeps its high bits, and the bits below are an ordinary generation.
      */
     static final long OUTLIER = 1L << 55;
 
     private static final long HALF_A_RANGE = TableVersions.of(1, 0) / 2;
 
-    private final Counter ordinary = new Counter();
-    private final Counter outlying = new Counter();
-
     /** Set by listings, on any thread. */
     private volatile long highestSeen;
 
-    private static final class Counter {
-        /** This keeper has issued every generation above this one, up to {@link #last}. */
-        private long skipped;
+    /** This keeper has issued every ordinary generation above this one, up to {@link #last}. */
+    private long skipped;
 
-        private long last;
-
-        long nextAbove(final long known) {
-            if (known > last) {
-                skipped = known;
-                last = known;
-            }
-            last = Math.incrementExact(last);
-            return last;
-        }
-
-        boolean hasIssued(final long generation) {
-            return generation > skipped && generation <= last;
-        }
-    }
+    private long last;
 
     synchronized void onSeen(final long generation) {
         if (generation < OUTLIER) {
@@ -54,22 +36,33 @@ final class Generations {
         }
     }
 
-    /** Returns a new generation for an extent that has {@code current}. */
+    /** Returns whether {@link #next} can exceed a generation. Only a damaged segment has one that is too high. */
+    static boolean canExceed(final long generation) {
+        return generation <= Long.MAX_VALUE - OUTLIER;
+    }
+
+    /** Returns a new generation for an extent that has {@code current}, which it {@link #canExceed can exceed}. */
     long next(final long epoch, final long current) {
-        if (current >= OUTLIER) {
-            return outlying.nextAbove(current);
-        }
         final long start = FIRST + TableVersions.of(TableVersions.changes(epoch), 0);
-        return ordinary.nextAbove(Math.max(start < OUTLIER ? start : FIRST, Math.max(current, highestSeen)));
+        final long known =
+                Math.max(start < OUTLIER ? start : FIRST, Math.max(current < OUTLIER ? current : 0, highestSeen));
+        if (known > last) {
+            skipped = known;
+            last = known;
+        }
+        last++;
+        final long generation = (current & -OUTLIER) | (last & (OUTLIER - 1));
+        return generation > current ? generation : generation + OUTLIER;
     }
 
     /** Returns true only for a generation of this keeper. */
     boolean hasIssued(final long generation) {
-        return ordinary.hasIssued(generation) || outlying.hasIssued(generation);
+        final long ordinary = generation & (OUTLIER - 1);
+        return ordinary > skipped && ordinary <= last;
     }
 
     /** Returns the change count that the table's version should reach, so that a successor begins above this keeper. */
     long neededChanges() {
-        return ordinary.last == 0 ? 0 : TableVersions.changes(ordinary.last - FIRST + HALF_A_RANGE);
+        return last == 0 ? 0 : TableVersions.changes(last - FIRST + HALF_A_RANGE);
     }
 }

@@ -71,7 +71,7 @@ final class ReplicaRead extends Request<byte[]> {
         if (now == null && extent != null) {
             return fail(failure("it was deleted"));
         }
-        final RuntimeException refusal = now == null ? null : refusal(now, false);
+        final Exception refusal = now == null ? null : refusal(now, false);
         if (refusal != null) {
             return fail(refusal);
         }

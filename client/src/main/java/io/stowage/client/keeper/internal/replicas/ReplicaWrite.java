@@ -114,7 +114,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         if (extent == null) {
             return fail(failure("it is not allocated, or was deleted"));
         }
-        final RuntimeException refusal = refusal(extent, false);
+        final Exception refusal = refusal(extent, false);
         if (refusal != null) {
             return fail(refusal);
         }
@@ -244,7 +244,8 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     }
 
     private boolean areMarked() {
-        return marks.isEmpty() || marks.stream().allMatch(mark -> !mark.isCompletedExceptionally() && mark.join());
+        return marks.isEmpty()
+                || marks.stream().allMatch(mark -> !mark.isCompletedExceptionally() && mark.join());
     }
 
     private boolean retryMarks() {

@@ -125,12 +125,15 @@ abstract class Request<T extends @Nullable Object> {
     }
 
     /** Returns why this request cannot be made to an extent, or null if it can. */
-    final @Nullable RuntimeException refusal(final Extent extent, final boolean needsShards) {
+    final @Nullable Exception refusal(final Extent extent, final boolean needsShards) {
         if ((extent.kind().dataShards() > 0) != needsShards) {
             return new UnsupportedOperationException(message(
                     needsShards
                             ? "it is replicated; use Replicas.write"
                             : "it is erasure-coded, and Replicas reads and writes only replicated extents"));
+        }
+        if (isWrite() && !Generations.canExceed(extent.generation())) {
+            return failure("its generation " + extent.generation() + " is too high for a further write");
         }
         final long extentBytes = extent.kind().segmentBytes() * extent.kind().needed();
         return offset + length <= extentBytes

@@ -64,7 +64,7 @@ final class ShardTurn extends Request<ShardWrite> {
         if (extent == null) {
             return fail(failure("it is not allocated, or was deleted"));
         }
-        final RuntimeException refusal = refusal(extent, true);
+        final Exception refusal = refusal(extent, true);
         if (refusal != null) {
             return fail(refusal);
         }
