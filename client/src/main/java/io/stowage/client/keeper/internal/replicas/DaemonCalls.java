@@ -154,8 +154,7 @@ final class DaemonCalls {
         }
         final CompletableFuture<SegmentReply> sent = callTransport(chunk, request);
         // A future of our own, because the transport's may ignore a cancellation.
-        final CompletableFuture<SegmentReply> result =
-                sent.thenApply(reply -> Objects.requireNonNull(reply, "the transport's future completed with null"));
+        final CompletableFuture<SegmentReply> result = sent.thenApply(DaemonCalls::requireComplete);
         final long extraNs = request.operation() == Operation.LIST
                 ? LISTING_NS
                 : TimeUnit.SECONDS.toNanos(
@@ -167,9 +166,19 @@ final class DaemonCalls {
     private CompletableFuture<SegmentReply> callTransport(final Chunk chunk, final SegmentRequest request) {
         try {
             return Objects.requireNonNull(settings.transport.send(chunk, request), "the transport returned null");
-        } catch (final RuntimeException failure) {
+        } catch (final Exception | Error failure) {
+            // In the middle of a step, it would leave a write open for good.
             return CompletableFuture.failedFuture(failure);
         }
+    }
+
+    /** A request that met a missing field would throw in every poll, and never reach its timeout. */
+    private static SegmentReply requireComplete(final SegmentReply reply) {
+        Objects.requireNonNull(reply, "the transport's future completed with null");
+        Objects.requireNonNull(reply.status(), "the reply's status is null");
+        Objects.requireNonNull(reply.data(), "the reply's data is null; use an empty array");
+        Objects.requireNonNull(reply.segments(), "the reply's segments are null; use an empty list");
+        return reply;
     }
 
     int poll(final long nowNs) {
