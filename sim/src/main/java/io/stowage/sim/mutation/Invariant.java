@@ -93,7 +93,9 @@ public enum Invariant {
     /** Managers without a keeper: the totals alone prevent a removal or stop that a wrong table would make unsafe. */
     S29,
     /** The survival rule: only an outage or a rebuild breaks it, and what does not meet it is counted and repaired. */
-    S30;
+    S30,
+    /** Replicas: every read returns the last acknowledged write or a later attempt, and every call ends. */
+    S31;
 
     /** Returns a runner of the kind of simulation that checks this invariant. */
     BiFunction<Long, Integer, String> runner() {
@@ -101,6 +103,7 @@ public enum Invariant {
             case S27 -> new LoadedTableRun();
             case S28 -> new LoadedTableRun.WithoutIdentity();
             case S29 -> new LoadedTableRun.WithoutKeeper();
+            case S31 -> new LoadedTableRun.OfReplicas();
             default -> needsKeeper() ? new LoadedSafetyRun() : new LoadedRun();
         };
     }

@@ -26,10 +26,22 @@ public sealed class LoadedTableRun implements BiFunction<Long, Integer, String> 
         }
     }
 
+    /** Runs only the history of {@code Replicas}. */
+    public static final class OfReplicas extends LoadedTableRun {
+        public OfReplicas() {}
+
+        @Override
+        SimulationOptions options(final long seed, final int steps) {
+            return SimulationOptions.of(seed, Math.min(steps, TableSimulation.STEPS))
+                    .without(TableSimulation.WRONG_TABLES);
+        }
+    }
+
     public LoadedTableRun() {}
 
     SimulationOptions options(final long seed, final int steps) {
-        return SimulationOptions.of(seed, Math.min(steps, TableSimulation.STEPS));
+        return SimulationOptions.of(seed, Math.min(steps, TableSimulation.STEPS))
+                .without(TableSimulation.REPLICAS);
     }
 
     @Override

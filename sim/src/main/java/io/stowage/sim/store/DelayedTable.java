@@ -102,7 +102,7 @@ public class DelayedTable extends MemoryTable {
         });
     }
 
-    private long generationOf(final long id) {
+    protected long generationOf(final long id) {
         final Extent extent = extent(id);
         return extent == null ? 0 : extent.generation();
     }

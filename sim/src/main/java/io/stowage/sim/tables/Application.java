@@ -42,7 +42,7 @@ final class Application {
     private final Cluster cluster;
     private final DataOracle oracle;
     private final boolean savesGenerations;
-    private final FaultyTable.Mode tableMode;
+    private final UnreliableTable.Mode tableMode;
     private long lastId;
     private long lastWrite;
 
@@ -52,7 +52,7 @@ final class Application {
         this.oracle = oracle;
         savesGenerations = !(history.oneIn(2) && history.injects("generations in memory"));
         hasUniqueGenerations = !(history.oneIn(3) && history.injects("reused generations"));
-        tableMode = FaultyTable.Mode.draw(history);
+        tableMode = UnreliableTable.Mode.draw(history);
     }
 
     MemoryTable newTable() {
@@ -222,7 +222,7 @@ final class Application {
             table.raise(written);
             return CompletableFuture.completedFuture(null);
         }
-        if (tableMode == FaultyTable.Mode.ASYNCHRONOUS) {
+        if (tableMode == UnreliableTable.Mode.ASYNCHRONOUS) {
             return table.raiseGenerationAsync(before.id(), generation);
         }
         try {

@@ -45,7 +45,7 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
     private record Backup(UnsafeBuffer state, long recordedVersion) {}
 
     final Map<Integer, Disk> disks = new TreeMap<>();
-    final List<Manager> managers = new ArrayList<>();
+    final List<KeeperProcess> managers = new ArrayList<>();
 
     /** The table version that the server must know, judging by its replies. */
     long recordedVersion;
@@ -139,7 +139,7 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
     }
 
     void restart() {
-        managers.forEach(Manager::disconnect);
+        managers.forEach(KeeperProcess::disconnect);
         server = server.restart(LIMITS);
         server.closeSession(0);
         upFromMs = history.nowMs + history.random.nextInt(5_000);
@@ -158,6 +158,10 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
         server.apply(0, entry, MessageHeaderEncoder.ENCODED_LENGTH + length);
         disks.values().forEach(disk -> disk.fence = -1);
         restart();
+    }
+
+    void setClockBack(final int durationMs) {
+        server.pass(-durationMs);
     }
 
     boolean isUp() {
@@ -184,7 +188,7 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
                 }
             }
         }
-        managers.forEach(Manager::poll);
+        managers.forEach(KeeperProcess::poll);
     }
 
     long nextSession() {
@@ -223,7 +227,7 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
 
     @Override
     public void onReply(final long session, final DirectBuffer buffer, final int offset, final int length) {
-        for (final Manager manager : managers) {
+        for (final KeeperProcess manager : managers) {
             if (manager.session == session) {
                 manager.receive(buffer, offset, length);
             }

@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -33,6 +35,12 @@ public final class TableSimulation {
 
     /** The name in {@link SimulationOptions#without()} that selects a manager without a keeper, which never lists a disk. */
     public static final String KEEPER = "keeper";
+
+    /** The name in {@link SimulationOptions#without()} that leaves only the history of {@code Replicas}. */
+    public static final String WRONG_TABLES = "wrong tables";
+
+    /** The name in {@link SimulationOptions#without()} that leaves only the history of wrong tables. */
+    public static final String REPLICAS = "replicas";
 
     private static final int PATIENCE_MS = 120_000;
 
@@ -61,11 +69,41 @@ public final class TableSimulation {
         manager = start(oracle.right);
     }
 
-    /** Runs one history. Of the options, it uses the seed, the steps and the disabled faults. */
+    /** Runs a history of wrong tables, and then one of {@code Replicas}. Of the options, it uses the seed, the steps and the disabled faults. */
     public static SimulationResult run(final SimulationOptions options) {
         if (options.without().contains(KEEPER)) {
             return PlainManagerSimulation.run(options);
         }
+        if (options.without().contains(WRONG_TABLES)) {
+            return ReplicaSimulation.run(options);
+        }
+        final SimulationResult first = runWrongTables(options);
+        // Replicas needs a table with an identity.
+        return options.without().contains(REPLICAS)
+                        || options.without().contains(IDENTITY)
+                        || !first.violations().isEmpty()
+                ? first
+                : combine(first, ReplicaSimulation.run(options));
+    }
+
+    private static SimulationResult combine(final SimulationResult first, final SimulationResult second) {
+        return new SimulationResult(
+                first.seed(),
+                second.steps(),
+                sum(first.faults(), second.faults()),
+                sum(first.seen(), second.seen()),
+                first.grants() + second.grants(),
+                second.violations(),
+                first.stateHash() ^ second.stateHash());
+    }
+
+    private static SortedMap<String, Long> sum(final Map<String, Long> first, final Map<String, Long> second) {
+        final SortedMap<String, Long> sum = new TreeMap<>(first);
+        second.forEach((name, count) -> sum.merge(name, count, Long::sum));
+        return sum;
+    }
+
+    private static SimulationResult runWrongTables(final SimulationOptions options) {
         final History history = new History(options);
         try (Cluster cluster = new Cluster(history)) {
             final TableSimulation simulation =
@@ -178,7 +216,7 @@ public final class TableSimulation {
     }
 
     private void disturbTable() {
-        if (manager.table.mode != FaultyTable.Mode.RELIABLE
+        if (manager.table.mode != UnreliableTable.Mode.RELIABLE
                 && manager.keeper.isReady()
                 && history.tableRandom.nextInt(40) == 0
                 && history.injects("table outage")) {
@@ -387,9 +425,10 @@ public final class TableSimulation {
     }
 
     private Manager start(final MemoryTable table) {
-        cluster.managers.add(
-                new Manager(history, cluster, (FaultyTable) table, new DataPath(history, cluster, oracle, table)));
-        return cluster.managers.getLast();
+        final Manager started =
+                new Manager(history, cluster, (FaultyTable) table, new DataPath(history, cluster, oracle, table));
+        cluster.managers.add(started);
+        return started;
     }
 
     private void awaitStart(final Manager started) {

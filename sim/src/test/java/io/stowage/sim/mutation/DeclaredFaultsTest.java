@@ -113,7 +113,11 @@ class DeclaredFaultsTest {
     static Stream<String> safetyFaults() {
         return Boolean.getBoolean("tests.long")
                 ? names().filter(name -> MutationCheck.fault(name).invariant().needsKeeper())
-                : Stream.of("survival-outlives-chunk", "one-shard-suffices", "refused-hold-stays");
+                : Stream.of(
+                        "survival-outlives-chunk",
+                        "one-shard-suffices",
+                        "refused-hold-stays",
+                        "write-range-undeclared");
     }
 
     @Test

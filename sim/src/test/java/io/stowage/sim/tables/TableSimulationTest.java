@@ -22,7 +22,8 @@ class TableSimulationTest {
     void shouldKeepEveryWriteThroughEveryMistake(final boolean hasIdentity) {
         final Map<String, Long> counts = new TreeMap<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
-            final SimulationOptions options = SimulationOptions.of(seed, TableSimulation.STEPS);
+            final SimulationOptions options =
+                    SimulationOptions.of(seed, TableSimulation.STEPS).without(TableSimulation.REPLICAS);
             final SimulationResult result =
                     TableSimulation.run(hasIdentity ? options : options.without(TableSimulation.IDENTITY));
             assertThat(result.violations()).as("seed %d", seed).isEmpty();
@@ -73,6 +74,9 @@ class TableSimulationTest {
     void shouldRepeatAHistoryFromItsSeed() {
         final SimulationOptions options = SimulationOptions.of(1, TableSimulation.STEPS);
 
-        assertThat(TableSimulation.run(options)).isEqualTo(TableSimulation.run(options));
+        final SimulationResult result = TableSimulation.run(options);
+
+        assertThat(result).isEqualTo(TableSimulation.run(options));
+        assertThat(result.seen()).as("both histories").containsKeys("extent read back", "read checked");
     }
 }

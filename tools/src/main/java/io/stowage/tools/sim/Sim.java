@@ -92,7 +92,9 @@ public final class Sim implements Callable<Integer> {
 
     @Option(
             names = "--tables",
-            description = "Simulate wrong extent tables instead. Checks that no acknowledged write is lost.")
+            description =
+                    "Simulate wrong extent tables, and the SDK's reads and writes of replicas, instead. Checks that no"
+                            + " acknowledged write is lost.")
     private boolean tables;
 
     @Option(

@@ -87,8 +87,7 @@ public final class CheckedStorage {
         // Only a copy creates a segment with generation 0. The keeper's guard has permitted what it replaces.
         if (!isCreation || request.generation() != 0) {
             final long stored = storage.generation(request);
-            // On any other generation, the write would hide that the segment differs from its siblings.
-            if (stored != request.expectedGeneration() && stored != request.generation()) {
+            if (!accepts(request, stored)) {
                 return reply(Status.OTHER_GENERATION, epoch, stored);
             }
         }
@@ -98,6 +97,11 @@ public final class CheckedStorage {
             storage.write(request);
         }
         return reply(Status.OK, epoch, request.generation());
+    }
+
+    /** On any other generation, the write would hide that the segment differs from its siblings. */
+    private static boolean accepts(final SegmentRequest write, final long stored) {
+        return stored == write.expectedGeneration() || stored == write.generation();
     }
 
     private static SegmentReply reply(final Status status, final long epoch, final long generation) {

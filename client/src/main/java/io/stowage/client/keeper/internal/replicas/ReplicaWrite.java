@@ -245,7 +245,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
 
     private boolean areMarked() {
         return marks.isEmpty()
-                || marks.stream().allMatch(mark -> !mark.isCompletedExceptionally() && mark.join());
+                || marks.stream().allMatch(mark -> !mark.isCompletedExceptionally() && mark.getNow(false));
     }
 
     private boolean retryMarks() {

@@ -1,0 +1,246 @@
+package io.stowage.sim.tables;
+
+import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.client.keeper.SegmentServer;
+import io.stowage.client.keeper.SegmentStorage;
+import io.stowage.client.keeper.StoredSegment;
+import io.stowage.codecs.Tier;
+import io.stowage.sim.tables.Disk.Name;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A storage daemon: the real {@link SegmentServer} on a real directory, with the segments in memory. */
+final class ReplicaDaemon {
+    /** A segment's file. It ends with the last byte that was written. */
+    static final class Stored {
+        long generation;
+        byte[] data = {};
+
+        Stored copy() {
+            final Stored copy = new Stored();
+            copy.generation = generation;
+            copy.data = data.clone();
+            return copy;
+        }
+
+        void put(final int offset, final byte[] bytes) {
+            if (bytes.length > 0) {
+                data = data.length < offset + bytes.length ? Arrays.copyOf(data, offset + bytes.length) : data;
+                System.arraycopy(bytes, 0, data, offset, bytes.length);
+            }
+        }
+    }
+
+    /** Learns what the daemon does with a write. */
+    interface Listener {
+        void onStored(SegmentRequest request, Stored result);
+
+        /** The daemon has crashed after it stored the data, and before the generation. */
+        void onTorn(SegmentRequest request);
+    }
+
+    final Disk disk;
+    final Map<Name, Stored> segments = new LinkedHashMap<>();
+
+    /** Earlier versions of the segments, to which the disk may fall back. */
+    final Map<Name, Stored> snapshot = new LinkedHashMap<>();
+
+    /** Until this time, requests wait in the daemon. */
+    long hangsUntilMs;
+
+    /** Until this time, calls of the storage may fail, before or after their effect. */
+    long failsUntilMs;
+
+    /** Until this time, the daemon may crash in a write. */
+    long tearsUntilMs;
+
+    /** The highest epoch of the requests that have reached the mounted disk. */
+    long highestEpoch;
+
+    /** Whether a fault has destroyed the disk. One that is gone otherwise was removed with the server's approval. */
+    boolean isDestroyed;
+
+    private final History history;
+    private final Path directory;
+    private final ChunkIdentity identity;
+    private final Listener listener;
+
+    /** What is written to the empty mount point, while the disk is not mounted. */
+    private @Nullable Map<Name, Stored> mountPoint;
+
+    /** The token of the last change of each segment, since the daemon started. */
+    private final Map<Name, FencingToken> lastChanges = new HashMap<>();
+
+    private long acceptedEpoch;
+    private long mountsAtMs;
+    private @Nullable SegmentServer server;
+    private long servingIncarnation;
+
+    ReplicaDaemon(final History history, final Disk disk, final Path directory, final Listener listener) {
+        this.history = history;
+        this.disk = disk;
+        this.directory = directory;
+        this.listener = listener;
+        identity = new ChunkIdentity(new UUID(1, 2), disk.chunk, "10.0.0." + disk.node, disk.node);
+        mount();
+    }
+
+    private void mount() {
+        try {
+            identity.write(Files.createDirectories(directory));
+            mountPoint = null;
+        } catch (final IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    void unmountUntil(final long timeMs) throws IOException {
+        Files.deleteIfExists(directory.resolve(ChunkIdentity.FILE));
+        mountPoint = new LinkedHashMap<>();
+        mountsAtMs = timeMs;
+    }
+
+    void endFaults() {
+        hangsUntilMs = 0;
+        failsUntilMs = 0;
+        tearsUntilMs = 0;
+        mountsAtMs = 0;
+        if (!disk.isGone()) {
+            disk.upFromMs = Math.min(disk.upFromMs, history.nowMs);
+        }
+    }
+
+    SegmentReply serve(final SegmentRequest request) throws IOException {
+        if (mountPoint != null && history.nowMs >= mountsAtMs) {
+            mount();
+        }
+        if (server == null || servingIncarnation != disk.incarnation) {
+            server = SegmentServer.open(
+                    directory,
+                    Cluster.EM,
+                    Map.of(Tier.CAPACITY, new Storage(Tier.CAPACITY), Tier.PERFORMANCE, new Storage(Tier.PERFORMANCE)));
+            servingIncarnation = disk.incarnation;
+            lastChanges.clear();
+        }
+        if (mountPoint == null) {
+            highestEpoch = Math.max(highestEpoch, request.token().epoch());
+        }
+        final SegmentReply reply = server.serve(request);
+        if (reply.status() == SegmentReply.Status.OK && request.operation() != Operation.LIST) {
+            checkFence(request);
+        }
+        return reply;
+    }
+
+    private void checkFence(final SegmentRequest accepted) {
+        final FencingToken token = accepted.token();
+        final Supplier<String> served =
+                () -> "chunk " + disk.chunk + " has served a " + accepted.operation() + " with " + token;
+        history.require(
+                token.epoch() >= acceptedEpoch,
+                ReplicaOracle.INVARIANT,
+                () -> served.get() + " after the epoch " + acceptedEpoch);
+        acceptedEpoch = token.epoch();
+        if (accepted.operation() != Operation.READ && accepted.operation() != Operation.FENCE) {
+            final FencingToken last = lastChanges.put(new Name(accepted.extent(), accepted.tier()), token);
+            history.require(
+                    last == null || last.epoch() < token.epoch() || last.sequence() <= token.sequence(),
+                    ReplicaOracle.INVARIANT,
+                    () -> served.get() + " after a change with " + last);
+        }
+    }
+
+    private final class Storage implements SegmentStorage {
+        private final Tier tier;
+
+        Storage(final Tier tier) {
+            this.tier = tier;
+        }
+
+        private Map<Name, Stored> files() throws IOException {
+            mayFail();
+            return Objects.requireNonNullElse(mountPoint, segments);
+        }
+
+        private void mayFail() throws IOException {
+            if (history.nowMs < failsUntilMs && history.oneIn(4) && history.injects("I/O error")) {
+                throw new IOException("input/output error");
+            }
+        }
+
+        private Stored existing(final SegmentRequest request) throws IOException {
+            final Stored stored = files().get(new Name(request.extent(), tier));
+            if (stored == null) {
+                throw new IOException("no such segment");
+            }
+            return stored;
+        }
+
+        @Override
+        public long generation(final SegmentRequest request) throws IOException {
+            final Stored stored = files().get(new Name(request.extent(), tier));
+            return stored == null ? 0 : stored.generation;
+        }
+
+        @Override
+        public byte[] read(final SegmentRequest request) throws IOException {
+            final byte[] data = existing(request).data;
+            return Arrays.copyOfRange(data, (int) Math.min(request.offset(), data.length), (int)
+                    Math.min(request.offset() + request.length(), data.length));
+        }
+
+        @Override
+        public void write(final SegmentRequest request) throws IOException {
+            store(existing(request), request);
+        }
+
+        @Override
+        public void create(final SegmentRequest request) throws IOException {
+            final Stored stored = new Stored();
+            files().put(new Name(request.extent(), tier), stored);
+            store(stored, request);
+        }
+
+        private void store(final Stored stored, final SegmentRequest request) throws IOException {
+            stored.put((int) request.offset(), request.data());
+            if (history.nowMs < tearsUntilMs && history.oneIn(4) && history.injects("daemon crash in a write")) {
+                disk.stopUntil(history.nowMs + history.random.nextInt(2_000));
+                tearsUntilMs = 0;
+                listener.onTorn(request);
+                throw new IOException("the connection was reset");
+            }
+            stored.generation = request.generation();
+            listener.onStored(request, stored);
+            mayFail();
+        }
+
+        @Override
+        public void delete(final SegmentRequest request) throws IOException {
+            files().remove(new Name(request.extent(), tier));
+            mayFail();
+        }
+
+        @Override
+        public List<StoredSegment> list() throws IOException {
+            return files().entrySet().stream()
+                    .filter(file -> file.getKey().tier() == tier)
+                    .map(file -> new StoredSegment(file.getKey().extent(), disk.chunk, file.getValue().generation))
+                    .toList();
+        }
+    }
+}

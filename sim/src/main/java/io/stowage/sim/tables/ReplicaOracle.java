@@ -1,0 +1,399 @@
+package io.stowage.sim.tables;
+
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.sim.tables.Disk.Name;
+import io.stowage.sim.tables.ReplicaDaemon.Stored;
+import io.stowage.sim.tables.ReplicaManager.Life;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks S30: what reads return, what the disks hold when a write is acknowledged, and that replicas agree. */
+final class ReplicaOracle implements ReplicaDaemon.Listener {
+    static final String INVARIANT = "S30";
+
+    /** A write, from its call. */
+    static final class Write {
+        final long stamp;
+        final long extent;
+        final int from;
+        final int to;
+        private final Set<Integer> storedOn = new HashSet<>();
+
+        /** The newest stamp that was certain in its range when it was called. */
+        private long follows;
+
+        /** The extent's replica count when the write was last sent. It may rise before the write ends. */
+        private int replicas;
+
+        private long generation;
+        private boolean wasTorn;
+
+        private Write(final long stamp, final long extent, final int from, final int to) {
+            this.stamp = stamp;
+            this.extent = extent;
+            this.from = from;
+            this.to = to;
+        }
+    }
+
+    /** A read, from its call. */
+    static final class Read {
+        private final long stamp;
+        private final long extent;
+        private final int from;
+        private final int to;
+
+        /** The oldest stamp that it may return for each cell of the extent. */
+        private final long[] oldest;
+
+        private final boolean followsDeletion;
+        private final boolean mayReachUnfencedDisk;
+
+        private Read(
+                final long stamp,
+                final long extent,
+                final int from,
+                final int to,
+                final Content content,
+                final boolean mayReachUnfencedDisk) {
+            this.stamp = stamp;
+            this.extent = extent;
+            this.from = from;
+            this.to = to;
+            oldest = content.certain.clone();
+            followsDeletion = content.existence == Existence.DELETED;
+            this.mayReachUnfencedDisk = mayReachUnfencedDisk;
+        }
+    }
+
+    private enum Existence {
+        EXISTS,
+        DELETING,
+        DELETED
+    }
+
+    /** What is known about one extent. */
+    private static final class Content {
+        /** For each cell, the newest stamp that was acknowledged or read. */
+        final long[] certain = new long[Cells.COUNT];
+
+        final List<Read> reads = new ArrayList<>();
+
+        /** The stamps of all cells, as the first segment with each generation had them. */
+        final Map<Long, long[]> versions = new HashMap<>();
+
+        /** The chunks that have lost a segment of it. */
+        final Set<Integer> damaged = new HashSet<>();
+
+        /** The stamps of the writes in which a daemon has crashed, until their process is known to have finished them. */
+        final Set<Long> torn = new HashSet<>();
+
+        long lastGeneration;
+        Existence existence = Existence.EXISTS;
+    }
+
+    private final History history;
+    private final Map<Integer, ReplicaDaemon> daemons;
+    private final Map<Long, Content> contents = new HashMap<>();
+    private final Map<Long, Write> writes = new HashMap<>();
+    private int runningProcess;
+    private int calls;
+
+    ReplicaOracle(final History history, final Map<Integer, ReplicaDaemon> daemons) {
+        this.history = history;
+        this.daemons = daemons;
+    }
+
+    void require(final boolean holds, final Supplier<String> violation) {
+        history.require(holds, INVARIANT, violation);
+    }
+
+    private Content content(final long id) {
+        return contents.computeIfAbsent(id, _ -> new Content());
+    }
+
+    void onStarted(final ReplicaManager manager) {
+        runningProcess = manager.number;
+    }
+
+    // Writes
+
+    Write onWrite(final int process, final long id, final int from, final int to) {
+        final Write write = new Write(Cells.stamp(process, ++calls), id, from, to);
+        write.follows = Arrays.stream(content(id).certain, from, to).max().orElse(0);
+        writes.put(write.stamp, write);
+        return write;
+    }
+
+    /** Returns the application's write that a request carries, or null for a block of a copy or an empty write. */
+    private @Nullable Write carriedBy(final SegmentRequest request) {
+        return request.generation() == 0 ? null : writes.get(Cells.stampAt(request.data(), 0));
+    }
+
+    void onSent(final ReplicaManager sender, final SegmentRequest request) {
+        final Write write = carriedBy(request);
+        final Extent extent = sender.table.extent(request.extent());
+        if (write == null || extent == null || !extent.currentChunks().contains(request.chunk())) {
+            return;
+        }
+        write.replicas = extent.segments().size();
+        if (sender.life == Life.RUNNING) {
+            checkNewGeneration(write, request.generation());
+            checkNoOtherWrite(write, request.generation(), extent);
+        }
+    }
+
+    private void checkNewGeneration(final Write write, final long generation) {
+        final Content content = content(write.extent);
+        require(
+                generation == write.generation || generation > content.lastGeneration,
+                () -> Cells.describe(write.stamp) + " has the generation " + generation + ", after a write with "
+                        + content.lastGeneration);
+        write.generation = generation;
+        content.lastGeneration = generation;
+    }
+
+    /** A later keeper could not choose between two unfinished writes. */
+    private void checkNoOtherWrite(final Write write, final long generation, final Extent extent) {
+        for (final int chunk : extent.currentChunks()) {
+            final long found = generation(extent, chunk);
+            require(
+                    found <= extent.generation() || found == generation,
+                    () -> Cells.describe(write.stamp) + " was sent while chunk " + chunk
+                            + " has the unfinished generation " + found + " of " + extent);
+        }
+    }
+
+    @Override
+    public void onStored(final SegmentRequest request, final Stored result) {
+        final Write write = carriedBy(request);
+        if (write != null) {
+            write.storedOn.add(request.chunk());
+        }
+        if (result.generation != 0) {
+            checkVersion(request.extent(), result);
+        }
+    }
+
+    /** Checks that a generation always stands for the same data, on any disk and at any time. */
+    private void checkVersion(final long id, final Stored stored) {
+        final long[] stamps = new long[Cells.COUNT];
+        Arrays.setAll(stamps, cell -> Cells.stampAt(stored.data, cell));
+        final long[] known = content(id).versions.computeIfAbsent(stored.generation, _ -> stamps);
+        for (int cell = 0; cell < Cells.COUNT; cell++) {
+            final long first = known[cell];
+            final long second = stamps[cell];
+            final Write newer = writes.get(Math.max(first, second));
+            require(
+                    first == second || (newer != null && newer.wasTorn),
+                    () -> "generation " + stored.generation + " of extent " + id + " has both " + Cells.describe(first)
+                            + " and " + Cells.describe(second) + " in one cell");
+        }
+    }
+
+    @Override
+    public void onTorn(final SegmentRequest request) {
+        final Write write = carriedBy(request);
+        if (write != null) {
+            write.wasTorn = true;
+            content(write.extent).torn.add(write.stamp);
+        }
+    }
+
+    void onAcknowledged(final ReplicaManager manager, final Write write) {
+        history.count(manager.life == Life.RUNNING ? "write acknowledged" : "write acknowledged after a takeover");
+        require(
+                write.follows < write.stamp,
+                () -> Cells.describe(write.stamp) + " was acknowledged after " + Cells.describe(write.follows));
+        final Extent durable = manager.table.onDisk(write.extent);
+        if (manager.life == Life.RUNNING && durable != null && write.from < write.to) {
+            requireDurable(write, durable, manager.settings.writeQuorum);
+        }
+        onCertain(write);
+    }
+
+    private void requireDurable(final Write write, final Extent durable, final int configuredQuorum) {
+        final int replicas = write.replicas;
+        final int quorum = configuredQuorum == 0 ? (replicas + 1) / 2 : Math.min(configuredQuorum, replicas);
+        final Supplier<String> acknowledged = () -> Cells.describe(write.stamp) + " was acknowledged, but ";
+        require(
+                write.storedOn.size() >= quorum,
+                () -> acknowledged.get() + "only " + write.storedOn + " of " + durable + " have stored it");
+        require(durable.generation() > 0, () -> acknowledged.get() + "a restart would find its extent unwritten");
+        for (final int chunk : durable.currentChunks()) {
+            final Stored stored = stored(durable, chunk);
+            require(
+                    isDamaged(write.extent, chunk)
+                            || (stored != null && Cells.stampAt(stored.data, write.from) >= write.stamp),
+                    () -> acknowledged.get() + "chunk " + chunk + " lacks it, and is current in " + durable);
+        }
+    }
+
+    /** Notes a write that every later read must see. That includes the waiting reads of its own process. */
+    void onCertain(final Write write) {
+        final Content content = content(write.extent);
+        content.torn.removeIf(torn -> Cells.processOf(torn) == Cells.processOf(write.stamp) && torn <= write.stamp);
+        raise(content.certain, write);
+        for (final Read read : content.reads) {
+            if (Cells.processOf(read.stamp) == Cells.processOf(write.stamp) && read.stamp > write.stamp) {
+                raise(read.oldest, write);
+            }
+        }
+    }
+
+    private static void raise(final long[] stamps, final Write write) {
+        for (int cell = write.from; cell < write.to; cell++) {
+            stamps[cell] = Math.max(stamps[cell], write.stamp);
+        }
+    }
+
+    // Reads
+
+    Read onRead(final ReplicaManager manager, final long id, final int from, final int to) {
+        final long epoch = manager.keeper.fencingToken().epoch();
+        final boolean mayReachUnfencedDisk = manager.life == Life.REPLACED
+                && daemons.values().stream().anyMatch(daemon -> !daemon.disk.isGone() && daemon.highestEpoch <= epoch);
+        final Read read =
+                new Read(Cells.stamp(manager.number, ++calls), id, from, to, content(id), mayReachUnfencedDisk);
+        content(id).reads.add(read);
+        return read;
+    }
+
+    /** Judges the end of a read. {@code data} is null if it has failed. */
+    void onReadEnded(final Read read, final byte @Nullable [] data) {
+        content(read.extent).reads.remove(read);
+        if (data != null) {
+            history.count("read checked");
+            require(data.length == (read.to - read.from) * Cells.BYTES, () -> "a read has " + data.length + " bytes");
+            for (int cell = read.from; cell < read.to; cell++) {
+                checkCell(read, cell, Cells.stampAt(data, cell - read.from));
+            }
+        }
+    }
+
+    private void checkCell(final Read read, final int cell, final long found) {
+        final Content content = content(read.extent);
+        final Supplier<String> returned = () -> Cells.describe(read.stamp) + " read " + Cells.describe(found)
+                + " in cell " + cell + " of extent " + read.extent;
+        if (found == 0 && content.existence != Existence.EXISTS) {
+            return;
+        }
+        final Write write = writes.get(found);
+        require(
+                found == 0 || (write != null && write.extent == read.extent && write.from <= cell && cell < write.to),
+                () -> returned.get() + ", where it was never written");
+        require(found < read.stamp, () -> returned.get() + ", which is a later call");
+        if (found < read.oldest[cell] || read.followsDeletion) {
+            require(
+                    read.mayReachUnfencedDisk,
+                    () -> returned.get() + ", after "
+                            + (read.followsDeletion ? "its deletion" : Cells.describe(read.oldest[cell])));
+            history.count("exception: a replaced manager read an old cell from an unfenced disk");
+        } else if (content.torn.contains(found) && Cells.processOf(found) < runningProcess) {
+            // Both the daemon and the extent manager have ended in this write, so another replica may lack it.
+            history.count("exception: a cell of a torn write was read");
+        } else {
+            content.certain[cell] = Math.max(content.certain[cell], found);
+        }
+    }
+
+    // Deletions and damage
+
+    void onDeleting(final long id) {
+        if (exists(id)) {
+            content(id).existence = Existence.DELETING;
+        }
+    }
+
+    void onDeleted(final long id) {
+        content(id).existence = Existence.DELETED;
+    }
+
+    /** Returns false once the application has begun to delete the extent. */
+    boolean exists(final long id) {
+        return content(id).existence == Existence.EXISTS;
+    }
+
+    void onDamaged(final long id, final int chunk) {
+        content(id).damaged.add(chunk);
+    }
+
+    private boolean isDamaged(final long id, final int chunk) {
+        return daemon(chunk).isDestroyed || content(id).damaged.contains(chunk);
+    }
+
+    /** Returns whether an extent has another current replica that is as new as the table and this chunk's. */
+    boolean canSpare(final Extent extent, final int chunk) {
+        final long needed = Math.max(extent.generation(), generation(extent, chunk));
+        return !extent.currentChunks().contains(chunk)
+                || extent.currentChunks().stream().anyMatch(other -> other != chunk && holds(extent, other, needed));
+    }
+
+    /** Returns whether the loss of a segment has left no current replica with the table's generation. */
+    boolean isDestroyed(final Extent extent) {
+        return extent.currentChunks().stream().anyMatch(chunk -> isDamaged(extent.id(), chunk))
+                && extent.currentChunks().stream().noneMatch(chunk -> holds(extent, chunk, extent.generation()));
+    }
+
+    // The disks
+
+    private boolean holds(final Extent extent, final int chunk, final long generation) {
+        return !daemon(chunk).disk.isGone() && generation(extent, chunk) >= generation;
+    }
+
+    private ReplicaDaemon daemon(final int chunk) {
+        return Objects.requireNonNull(daemons.get(chunk));
+    }
+
+    private @Nullable Stored stored(final Extent extent, final int chunk) {
+        return daemon(chunk).segments.get(Name.of(extent));
+    }
+
+    private long generation(final Extent extent, final int chunk) {
+        final Stored stored = stored(extent, chunk);
+        return stored == null ? 0 : stored.generation;
+    }
+
+    /** Returns whether all segments are current, and have the table's generation. */
+    boolean isWhole(final Extent extent) {
+        return extent.currentChunks().size() == extent.segments().size()
+                && extent.currentChunks().stream()
+                        .allMatch(chunk ->
+                                !daemon(chunk).disk.isGone() && generation(extent, chunk) == extent.generation());
+    }
+
+    /** Checks that current replicas with the same generation have the same data. */
+    void checkReplicas(final Extent extent) {
+        final Map<Long, Stored> byGeneration = new HashMap<>();
+        for (final int chunk : extent.currentChunks()) {
+            final Stored stored = stored(extent, chunk);
+            if (stored != null && stored.generation > 0) {
+                final Stored sibling = byGeneration.computeIfAbsent(stored.generation, _ -> stored);
+                if (!Arrays.equals(stored.data, sibling.data)) {
+                    compareCells(extent, stored, sibling);
+                }
+            }
+        }
+    }
+
+    private void compareCells(final Extent extent, final Stored one, final Stored other) {
+        for (int cell = 0; cell < Cells.COUNT; cell++) {
+            final long first = Cells.stampAt(one.data, cell);
+            final long second = Cells.stampAt(other.data, cell);
+            // A torn write is being repeated, or its manager has ended.
+            require(
+                    first == second || content(extent.id()).torn.contains(Math.max(first, second)),
+                    () -> "two replicas of generation " + one.generation + " have " + Cells.describe(first) + " and "
+                            + Cells.describe(second) + " in one cell of " + extent);
+        }
+    }
+}

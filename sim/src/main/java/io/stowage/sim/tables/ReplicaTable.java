@@ -1,0 +1,84 @@
+package io.stowage.sim.tables;
+
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentPolicy;
+import io.stowage.sim.store.MemoryTable;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The table of a store that uses {@code Replicas}. It records each write with the default method, which saves it. */
+sealed class ReplicaTable extends UnreliableTable {
+    /** Keeps all generations but an extent's first in memory, until the extent's next save. */
+    static final class InMemory extends ReplicaTable {
+        InMemory(final History history, final Mode mode, final LongFunction<ExtentPolicy> policies) {
+            super(history, mode, policies);
+        }
+
+        @Override
+        public MemoryTable emptyLikeThis() {
+            return new InMemory(history, mode, policies);
+        }
+
+        @Override
+        public CompletableFuture<Void> recordWriteAsync(final long id, final long generation) {
+            final Extent extent = extent(id);
+            if (extent == null || extent.generation() == 0) {
+                return raiseGenerationAsync(id, generation);
+            }
+            raise(extent.withGeneration(Math.max(generation, extent.generation())));
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+
+    /** Runs after each commit of an extent, and before its answer. */
+    Runnable commitListener = () -> {};
+
+    ReplicaTable(final History history, final Mode mode, final LongFunction<ExtentPolicy> policies) {
+        super(history, mode, policies);
+    }
+
+    @Override
+    public MemoryTable emptyLikeThis() {
+        return new ReplicaTable(history, mode, policies);
+    }
+
+    @Override
+    public CompletableFuture<Void> saveAsync(final Extent extent) {
+        if (mode == Mode.ASYNCHRONOUS) {
+            return super.saveAsync(extent);
+        }
+        try {
+            save(extent);
+            return CompletableFuture.completedFuture(null);
+        } catch (final IOException | IllegalStateException failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    /** A blocking save follows the generations that are being recorded, and keeps them. */
+    @Override
+    public void save(final Extent extent) throws IOException {
+        final long shown = generationOf(extent.id());
+        while (isPending(extent.id()) && commitNext()) {
+            history.count("save behind a pending generation");
+        }
+        super.save(
+                extent.generation() < shown
+                        ? extent
+                        : extent.withGeneration(Math.max(extent.generation(), generationOf(extent.id()))));
+    }
+
+    @Override
+    protected void apply(final long id, final @Nullable Extent extent, final Fate fate) {
+        final boolean wasStored = onDisk(id) != null;
+        super.apply(id, extent, fate);
+        if (onDisk(id) != null) {
+            deleted.remove(id);
+        } else if (wasStored) {
+            deleted.add(id);
+        }
+        commitListener.run();
+    }
+}
