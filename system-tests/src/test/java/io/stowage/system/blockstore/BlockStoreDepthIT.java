@@ -65,8 +65,7 @@ class BlockStoreDepthIT {
     }
 
     /** Returns the IOPS of random 4 KiB requests to all extents of the volume. */
-    private static double rate(final NbdPrograms programs, final String direction, final int depth)
-            throws IOException {
+    private static double rate(final NbdPrograms programs, final String direction, final int depth) throws IOException {
         final String options = "--name=rate --bs=4k --time_based --rw=rand%s --iodepth=%d --runtime=8 %s"
                 .formatted(direction, depth, SIZE);
         return programs.fio(programs.uri("disk"), options)

@@ -104,7 +104,7 @@ final class ReplicaRead extends Request<byte[]> {
             return retry("the table does not have the generation of its replicas yet");
         }
         final Extent now = access.extentToRead(id);
-        return now != null && access.isLost(now) ? fail(failure(ReplicaAccess.LOST)) : retry(lastFailure);
+        return (now != null && access.isLost(now)) ? fail(failure(ReplicaAccess.LOST)) : retry(lastFailure);
     }
 
     private boolean onAnswer(final Answer given, final Lane lane) {

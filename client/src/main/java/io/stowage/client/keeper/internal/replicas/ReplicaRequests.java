@@ -30,6 +30,7 @@ public final class ReplicaRequests {
         return submit(new ReplicaRead(access, id, offset, length));
     }
 
+    @SuppressWarnings("NullAway") // A future of Void completes with null.
     public CompletableFuture<Void> write(final long id, final long offset, final byte[] data) {
         // A request that has timed out may still be read from its array, long after the caller has reused its own.
         return submit(new ReplicaWrite(access, id, offset, data.clone()));

@@ -145,7 +145,8 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         }
         // A write that reaches too few replicas holds up its range and its memory until the others return.
         final boolean mayLackQuorum = access.countAlive(current) < access.quorumOf(extent);
-        return change == null && (mayLackQuorum || !access.isFreeOfEarlierWrites(extent)) ? probe(extent) : send(lane);
+        final boolean needsProbe = change == null && (mayLackQuorum || !access.isFreeOfEarlierWrites(extent));
+        return needsProbe ? probe(extent) : send(lane);
     }
 
     private boolean probe(final Extent extent) {
