@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Checks S30: what reads return, what the disks hold when a write is acknowledged, and that replicas agree. */
+/** Checks S31: what reads return, what the disks hold when a write is acknowledged, and that replicas agree. */
 final class ReplicaOracle implements ReplicaDaemon.Listener {
-    static final String INVARIANT = "S30";
+    static final String INVARIANT = "S31";
 
     /** A write, from its call. */
     static final class Write {
