@@ -1382,7 +1382,7 @@
     <field name="tier" id="7" type="Tier" description="Tier"/>
     <field name="provision" id="8" type="Provision" description="Provision"/>
     <field name="priority" id="9" type="Priority" description="Priority"/>
-    <field name="ecData" id="12" type="uint8" presence="optional" sinceVersion="8" description="k of EC(k,m), where m is segments minus k; 0: replicated, or not known"/>
+    <field name="dataShards" id="12" type="uint8" presence="optional" sinceVersion="8" description="k of EC(k,m), where m is segments minus k; 0: replicated, or not known"/>
     <field name="strictSpread" id="13" type="BooleanType" presence="optional" sinceVersion="8" description="The placements were requested with strictSpread, so a chunk with less spread does not count as better. Release them yourself when the topology changes"/>
     <group name="chunks" id="10" dimensionType="groupSizeEncoding" description="The chunks of all placements, concatenated; at most 1,024">
       <field name="chunk" id="11" type="uint32" description="Chunk id"/>
@@ -1402,7 +1402,7 @@
     <field name="tier" id="5" type="Tier" description="Tier"/>
     <field name="provision" id="6" type="Provision" description="Provision"/>
     <field name="priority" id="7" type="Priority" description="Priority"/>
-    <field name="ecData" id="8" type="uint8" presence="optional" sinceVersion="8" description="k of EC(k,m), where m is segments minus k; 0: replicated, or not known"/>
+    <field name="dataShards" id="8" type="uint8" presence="optional" sinceVersion="8" description="k of EC(k,m), where m is segments minus k; 0: replicated, or not known"/>
   </sbe:message>
 
   <!-- Replies to commands -->

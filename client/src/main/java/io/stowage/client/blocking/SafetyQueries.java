@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries about which failures the data survives and whether nodes may be stopped, obtained from
@@ -62,8 +63,8 @@ public final class SafetyQueries {
         return spread(row -> combiner.apply(SpreadRow.of(row), SurvivalRuleRow.of(row)));
     }
 
-    private <T> List<T> spread(final Function<SpreadReplyDecoder.RowsDecoder, T> reader) {
-        return BlockingQueries.listing(reader::apply, after -> {
+    private <T> List<T> spread(final Function<SpreadReplyDecoder.RowsDecoder, @Nullable T> reader) {
+        return BlockingQueries.listing(reader, after -> {
             final DirectBuffer frame =
                     queries.send(queries.begin(new SpreadQueryEncoder()).after(after));
             if (isNotOffered(frame)) {

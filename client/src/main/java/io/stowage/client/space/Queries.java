@@ -76,7 +76,7 @@ final class Queries {
                 .segmentBytes(segmentBytes)
                 .pool(pool)
                 .segments((short) segments)
-                .ecData((short) dataShards)
+                .dataShards((short) dataShards)
                 .tier(SpaceClass.tier(spaceClass))
                 .provision(SpaceClass.provision(spaceClass))
                 .priority(SpaceClass.priority(spaceClass));
@@ -107,7 +107,7 @@ final class Queries {
                 .preferZone(kind.preferredZone())
                 .localNode(kind.localNode())
                 .segments((short) kind.segments())
-                .ecData((short) dataShards)
+                .dataShards((short) dataShards)
                 .strictSpread(strictSpread ? BooleanType.TRUE : BooleanType.FALSE)
                 .tier(SpaceClass.tier(kind.spaceClass()))
                 .provision(SpaceClass.provision(kind.spaceClass()))

@@ -59,7 +59,7 @@ final class PrefetchQueries {
                 query.pool(),
                 spaceClass,
                 query.segments(),
-                query.ecData(),
+                query.dataShards(),
                 query.segmentBytes(),
                 false,
                 command.timestampMs())) {
@@ -120,7 +120,7 @@ final class PrefetchQueries {
                 checkQuery.pool(),
                 spaceClass,
                 width,
-                checkQuery.ecData(),
+                checkQuery.dataShards(),
                 checkQuery.segmentBytes(),
                 checkQuery.strictSpread() == BooleanType.TRUE,
                 nowMs);
@@ -160,7 +160,7 @@ final class PrefetchQueries {
         final int pool = poolId == 0 ? DEFAULT_POOL_ROW : tables.pools.findById((int) poolId);
         request.reset(pool, spaceClass, width, bytes, false, isStrict);
         // Older clients do not send k. Replicas are the layout that the survival rule restricts least.
-        request.dataShards(dataShards == PrefetchQueryDecoder.ecDataNullValue() ? 0 : dataShards);
+        request.dataShards(dataShards == PrefetchQueryDecoder.dataShardsNullValue() ? 0 : dataShards);
         return pool != RowTable.NONE
                 && spaceClass != NO_CLASS
                 && bytes >= 1

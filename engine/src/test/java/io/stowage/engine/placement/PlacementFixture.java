@@ -310,7 +310,7 @@ final class PlacementFixture implements AutoCloseable {
                 .preferZone(extent.preferredZone())
                 .localNode(0)
                 .segments((short) extent.segments())
-                .ecData((short) extent.data())
+                .dataShards((short) extent.data())
                 .tier(Tier.CAPACITY)
                 .provision(Provision.THICK)
                 .priority(Priority.NORMAL);
@@ -329,7 +329,7 @@ final class PlacementFixture implements AutoCloseable {
                         query -> query.segmentBytes(segmentBytes)
                                 .pool(0)
                                 .segments((short) extent.segments())
-                                .ecData((short) extent.data())
+                                .dataShards((short) extent.data())
                                 .tier(Tier.CAPACITY)
                                 .provision(Provision.THICK)
                                 .priority(Priority.NORMAL),

@@ -86,9 +86,12 @@ class SurvivalPackingTest {
             try (PlacementFixture site = site(seed, extent)) {
                 int granted = 0;
                 int rejected = 0;
-                for (List<Integer> chunks; !(chunks = site.reserve(extent).chunks()).isEmpty(); granted++) {
+                List<Integer> chunks = site.reserve(extent).chunks();
+                while (!chunks.isEmpty()) {
+                    granted++;
                     rejected += site.rejected(extent, EXTENT, chunks).size();
                     site.reserve(extent.times(4));
+                    chunks = site.reserve(extent).chunks();
                 }
                 // Only a grant that has itself taken a chunk beyond the high-water mark may be rejected.
                 assertThat(rejected)
