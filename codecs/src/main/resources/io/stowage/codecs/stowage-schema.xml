@@ -1249,6 +1249,11 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
   </sbe:message>
 
+  <sbe:message name="LayoutsQuery" id="181" sinceVersion="8" description="Lists the layouts of the extents in each pool and tier">
+    <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
+    <field name="after" id="2" type="uint32" description="The next value of the previous page; 0: from the start"/>
+    <field name="pageSize" id="3" type="uint32" description="Maximum number of entries; 0: as many as fit"/>
+  </sbe:message>
   <sbe:message name="PoolConfigQuery" id="180" sinceVersion="8" description="Lists the settings that pools override. Every other setting of a pool has the cluster's value">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="after" id="2" type="uint32" description="The next value of the previous page; 0: from the start"/>
@@ -1797,6 +1802,17 @@
     </group>
   </sbe:message>
 
+  <sbe:message name="LayoutsReply" id="281" sinceVersion="8" description="Reply to LayoutsQuery">
+    <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
+    <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
+    <group name="rows" id="3" dimensionType="groupSizeEncoding" description="One entry per pool, tier and width in use">
+      <field name="pool" id="4" type="uint32" description="Pool id"/>
+      <field name="tier" id="5" type="Tier" description="Tier"/>
+      <field name="width" id="6" type="uint8" description="Segments of an extent"/>
+      <field name="tolerance" id="7" type="uint8" description="How many of them may be lost"/>
+      <field name="known" id="8" type="BooleanType" description="FALSE: the tolerance is assumed, because no such extent was granted since feature level 8"/>
+    </group>
+  </sbe:message>
   <sbe:message name="PoolConfigReply" id="280" sinceVersion="8" description="Reply to PoolConfigQuery">
     <field name="header" id="1" type="ReplyHeader" description="Correlation, result, position"/>
     <field name="next" id="2" type="uint32" description="Send as after to get the next page; 0: this is the last page"/>
@@ -1907,14 +1923,7 @@
       <field name="unprotectedWidths" id="45" type="uint64" presence="optional" sinceVersion="8" description="The widths in use whose new extents are refused whatever the free space, because they cannot meet the rule; bits as in widths"/>
       <field name="survivalStrandedBytes" id="46" type="uint64" presence="optional" sinceVersion="8" description="The part of strandedBytes that only the rule keeps from new data"/>
       <field name="fullDomainNode" id="47" type="uint32" presence="optional" sinceVersion="8" description="A node in the domain with the least free space; 0: the rule strands nothing"/>
-      <field name="rebuildAllowanceBytes" id="54" type="uint64" presence="optional" sinceVersion="8" description="New data that the rebuild headroom alone would allow, at most capacityBytes"/>
-    </group>
-    <group name="layouts" id="48" dimensionType="groupSizeEncoding" sinceVersion="8" description="One entry per width in use in the pools and tiers of this page">
-      <field name="pool" id="49" type="uint32" description="Pool id"/>
-      <field name="tier" id="50" type="Tier" description="Tier"/>
-      <field name="width" id="51" type="uint8" description="Segments of an extent"/>
-      <field name="tolerance" id="52" type="uint8" description="How many of them may be lost"/>
-      <field name="known" id="53" type="BooleanType" description="FALSE: the tolerance is assumed, because no such extent was granted since feature level 8"/>
+      <field name="rebuildAllowanceBytes" id="48" type="uint64" presence="optional" sinceVersion="8" description="New data that the rebuild headroom alone would allow, at most capacityBytes"/>
     </group>
   </sbe:message>
 

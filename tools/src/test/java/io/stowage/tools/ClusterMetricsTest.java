@@ -120,8 +120,8 @@ class ClusterMetricsTest {
                     .noneMatch(line -> line.contains("MEMBER_SILENT"));
             assertThat(queryCount)
                     .as(
-                            "status, headroom, troubles, settings, extent managers, chunks, nodes, pools, space, balance, disks, spread, stop lock, licence, members, and four selected listings")
-                    .isEqualTo(19);
+                            "status, headroom, layouts, troubles, settings, overrides, extent managers, chunks, nodes, pools, space, balance, disks, spread, stop lock, licence, members, and four selected listings")
+                    .isEqualTo(21);
         }
     }
 

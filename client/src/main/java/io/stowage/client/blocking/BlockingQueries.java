@@ -17,6 +17,8 @@ import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.Health;
+import io.stowage.codecs.LayoutsQueryEncoder;
+import io.stowage.codecs.LayoutsReplyDecoder;
 import io.stowage.codecs.LicenceQueryEncoder;
 import io.stowage.codecs.LicenceReplyDecoder;
 import io.stowage.codecs.MemberListQueryEncoder;
@@ -446,12 +448,20 @@ public sealed class BlockingQueries permits BlockingOperator {
      *     before version 0.8.
      */
     public List<SurvivalSpaceRow> survivalSpace() {
-        return listing(row -> row, after -> {
+        final List<SurvivalSpaceRow> rows = listing(SurvivalSpaceRow::of, after -> {
             final var reply = request(
                     begin(new HeadroomQueryEncoder()).after(after).ignoreLicence(ignoresLicence),
                     new HeadroomReplyDecoder());
-            return new Page<SurvivalSpaceRow>(reply.next(), SurvivalSpaceRow.of(reply));
+            return new Page<HeadroomReplyDecoder.RowsDecoder>(reply.next(), reply.rows());
         });
+        if (rows.isEmpty()) {
+            return rows;
+        }
+        final List<SurvivalSpaceRow.UsedLayout> layouts = listing(SurvivalSpaceRow.UsedLayout::of, after -> {
+            final var reply = request(begin(new LayoutsQueryEncoder()).after(after), new LayoutsReplyDecoder());
+            return new Page<LayoutsReplyDecoder.RowsDecoder>(reply.next(), reply.rows());
+        });
+        return rows.stream().map(row -> row.with(layouts)).toList();
     }
 
     private <T> List<T> headroomRows(final BiFunction<HeadroomReplyDecoder.RowsDecoder, FailureDomain, T> reader) {

@@ -2,12 +2,11 @@ package io.stowage.client.blocking;
 
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.HeadroomReplyDecoder;
+import io.stowage.codecs.LayoutsReplyDecoder;
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the survival rule ({@code SURVIVE_LOSS_OF}) means for the free space of one tier of a pool. Without a rule, only
@@ -38,33 +37,39 @@ public record SurvivalSpaceRow(
         layouts = List.copyOf(layouts);
     }
 
-    /** Reads one page. The reply of a server before version 0.8 gives no rows. */
-    static List<SurvivalSpaceRow> of(final HeadroomReplyDecoder reply) {
-        final List<SurvivalSpaceRow> rows = new ArrayList<>();
-        for (final HeadroomReplyDecoder.RowsDecoder row : reply.rows()) {
-            if (row.survivalRule() != SurvivalRule.NULL_VAL) {
-                rows.add(new SurvivalSpaceRow(
-                        (int) row.pool(),
-                        row.tier(),
-                        row.survivalRule(),
-                        List.of(),
-                        (int) row.survivalDomains(),
-                        row.unprotectedWidths(),
-                        row.survivalStrandedBytes(),
-                        (int) row.fullDomainNode(),
-                        row.rebuildAllowanceBytes()));
-            }
+    /** Reads a row without its layouts. That of a server before version 0.8 gives null. */
+    static @Nullable SurvivalSpaceRow of(final HeadroomReplyDecoder.RowsDecoder row) {
+        if (row.survivalRule() == SurvivalRule.NULL_VAL) {
+            return null;
         }
-        final Map<List<Object>, List<LayoutRow>> layouts = new HashMap<>();
-        for (final HeadroomReplyDecoder.LayoutsDecoder layout : reply.layouts()) {
-            layouts.computeIfAbsent(List.of((int) layout.pool(), layout.tier()), first -> new ArrayList<>())
-                    .add(new LayoutRow(layout.width(), layout.tolerance(), layout.known() == BooleanType.TRUE));
-        }
-        rows.replaceAll(row -> row.with(layouts.getOrDefault(List.<Object>of(row.pool, row.tier), List.of())));
-        return rows;
+        return new SurvivalSpaceRow(
+                (int) row.pool(),
+                row.tier(),
+                row.survivalRule(),
+                List.of(),
+                (int) row.survivalDomains(),
+                row.unprotectedWidths(),
+                row.survivalStrandedBytes(),
+                (int) row.fullDomainNode(),
+                row.rebuildAllowanceBytes());
     }
 
-    private SurvivalSpaceRow with(final List<LayoutRow> inUse) {
+    /** A layout with the pool and tier in which it is used. */
+    record UsedLayout(int pool, Tier tier, LayoutRow layout) {
+        static UsedLayout of(final LayoutsReplyDecoder.RowsDecoder row) {
+            return new UsedLayout(
+                    (int) row.pool(),
+                    row.tier(),
+                    new LayoutRow(row.width(), row.tolerance(), row.known() == BooleanType.TRUE));
+        }
+    }
+
+    /** Returns a copy with those of the layouts that belong to this pool and tier. */
+    SurvivalSpaceRow with(final List<UsedLayout> all) {
+        final List<LayoutRow> inUse = all.stream()
+                .filter(used -> used.pool() == pool && used.tier() == tier)
+                .map(UsedLayout::layout)
+                .toList();
         return new SurvivalSpaceRow(
                 pool,
                 tier,

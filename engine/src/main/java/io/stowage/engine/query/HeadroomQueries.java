@@ -82,7 +82,8 @@ final class HeadroomQueries {
         final int rowCount = findCapacity();
         final boolean isRefused =
                 cluster.isLicenceExpired(command.timestampMs()) && !CommandContext.isTrue(query.ignoreLicence());
-        page.select(query.after(), query.pageSize(), longestEntry(rowCount), rowCount, isListed);
+        page.select(
+                query.after(), query.pageSize(), HeadroomReplyEncoder.RowsEncoder.sbeBlockLength(), rowCount, isListed);
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
         reply.next(page.next()).configured(FailureDomain.get((short) config.value(Setting.REBUILD_HEADROOM)));
@@ -97,36 +98,7 @@ final class HeadroomQueries {
                 left--;
             }
         }
-        encodeLayouts(page.next() == 0 ? rowCount : page.next());
         replies.send(command, reply.encodedLength());
-    }
-
-    /** Returns the most bytes that a row takes together with its layouts. */
-    private int longestEntry(final int rowCount) {
-        int layouts = 0;
-        for (int row = 0; row < rowCount; row++) {
-            layouts = Math.max(layouts, layoutCount(row));
-        }
-        return HeadroomReplyEncoder.RowsEncoder.sbeBlockLength()
-                + layouts * HeadroomReplyEncoder.LayoutsEncoder.sbeBlockLength();
-    }
-
-    private int layoutCount(final int row) {
-        return hasCapacity[row] ? survival.layoutCount(row / SpaceClass.TIERS, row % SpaceClass.TIERS) : 0;
-    }
-
-    /** Writes the layouts of the page's rows, which end before {@code end}. */
-    private void encodeLayouts(final int end) {
-        int count = 0;
-        for (int row = page.first(); row < end; row++) {
-            count += layoutCount(row);
-        }
-        final HeadroomReplyEncoder.LayoutsEncoder layouts = reply.layoutsCount(count);
-        for (int row = page.first(); row < end; row++) {
-            if (hasCapacity[row]) {
-                survival.encodeLayouts(layouts, row / SpaceClass.TIERS, row % SpaceClass.TIERS);
-            }
-        }
     }
 
     /**

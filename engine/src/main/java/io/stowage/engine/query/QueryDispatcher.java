@@ -8,6 +8,7 @@ import io.stowage.codecs.DisksQueryDecoder;
 import io.stowage.codecs.DrainQueryDecoder;
 import io.stowage.codecs.EmsQueryDecoder;
 import io.stowage.codecs.HeadroomQueryDecoder;
+import io.stowage.codecs.LayoutsQueryDecoder;
 import io.stowage.codecs.LeaseOwnerQueryDecoder;
 import io.stowage.codecs.LicenceQueryDecoder;
 import io.stowage.codecs.MemberListQueryDecoder;
@@ -60,6 +61,7 @@ public final class QueryDispatcher {
     private final AuditQueries auditQueries;
     private final ExtentManagerQueries extentManagerQueries;
     private final HeadroomQueries headroomQueries;
+    private final LayoutQueries layoutQueries;
     private final BalanceQueries balanceQueries;
     private final DrainQueries drainQueries;
     private final StopLockQueries stopLockQueries;
@@ -89,6 +91,7 @@ public final class QueryDispatcher {
                 new ThinTotals(tables, candidates.order()),
                 new SurvivalTotals(tables, candidates.order()));
         balanceQueries = new BalanceQueries(tables, replies, candidates, targets);
+        layoutQueries = new LayoutQueries(tables, replies);
         drainQueries = new DrainQueries(tables, replies, candidates, headroom, targets);
         spreadQueries = new SpreadQueries(tables, replies, candidates);
         stopLockQueries = new StopLockQueries(tables, replies);
@@ -159,6 +162,7 @@ public final class QueryDispatcher {
             case RevocationsQueryDecoder.TEMPLATE_ID -> accessQueries.revocations(query);
             case ClientsQueryDecoder.TEMPLATE_ID -> accessQueries.clients(query);
             case ReservationsQueryDecoder.TEMPLATE_ID -> extentManagerQueries.reservations(query);
+            case LayoutsQueryDecoder.TEMPLATE_ID -> layoutQueries.layouts(query);
             case HeadroomQueryDecoder.TEMPLATE_ID -> headroomQueries.headroom(query);
             case LeaseOwnerQueryDecoder.TEMPLATE_ID -> leaseOwnerQueries.leaseOwners(query);
             case MemberListQueryDecoder.TEMPLATE_ID -> memberListQueries.memberList(query);

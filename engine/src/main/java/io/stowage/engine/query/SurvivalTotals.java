@@ -1,9 +1,7 @@
 package io.stowage.engine.query;
 
-import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.HeadroomReplyEncoder;
 import io.stowage.codecs.SurvivalRule;
-import io.stowage.codecs.Tier;
 import io.stowage.engine.candidate.DomainPacking;
 import io.stowage.engine.candidate.HeadroomMeasure;
 import io.stowage.engine.candidate.Presence;
@@ -15,7 +13,7 @@ import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
-/** Writes what a pool's survival rule means for its free space, and the layouts to which it applies. */
+/** Writes what a pool's survival rule means for its free space. */
 final class SurvivalTotals {
     private final Tables tables;
     private final ChunkTable chunks;
@@ -109,22 +107,5 @@ final class SurvivalTotals {
             unprotected |= hosts.canProtect(width, tables.layouts.tolerance(pool, tier, width)) ? 0 : 1L << width;
         }
         return unprotected;
-    }
-
-    /** Returns how many entries {@link #encodeLayouts} writes. */
-    int layoutCount(final int pool, final int tier) {
-        return Long.bitCount(tables.extentWidths.inUse(pool, tier));
-    }
-
-    void encodeLayouts(final HeadroomReplyEncoder.LayoutsEncoder layouts, final int pool, final int tier) {
-        for (long left = tables.extentWidths.inUse(pool, tier); left != 0; left &= left - 1) {
-            final int width = Long.numberOfTrailingZeros(left);
-            layouts.next()
-                    .pool(tables.pools.id(pool))
-                    .tier(Tier.get((short) tier))
-                    .width((short) width)
-                    .tolerance((short) tables.layouts.tolerance(pool, tier, width))
-                    .known(tables.layouts.isKnown(pool, tier, width) ? BooleanType.TRUE : BooleanType.FALSE);
-        }
     }
 }
