@@ -60,7 +60,9 @@ final class RepairInvariant {
                     final List<Integer> siblings = extent.siblingsOf(i);
                     final String what =
                             "extent manager " + em.id + " does not replace the segment on " + chunk + " of " + extent;
+                    final boolean isMove = !extent.isStale(i) && chunk.health() != Health.LOST;
                     if (FreeChunks.of(extent.kind(), space, oracle).chunks().stream()
+                            .filter(free -> !isMove || ruleAllowsMove(extent, siblings, chunk.id(), free.id()))
                             .anyMatch(free -> oracle.siblingsInDomain(siblings, free.id(), FleetOracle.NODE) == 0)) {
                         return new InvariantBroken("S19", what);
                     }
@@ -76,5 +78,19 @@ final class RepairInvariant {
             }
         }
         return null;
+    }
+
+    /** A drain must wait rather than make an extent worse under the survival rule. A rebuild never waits for that. */
+    private boolean ruleAllowsMove(
+            final ExtentRecord extent, final List<Integer> siblings, final int source, final int destination) {
+        final int level = fleet.rules.level(extent.kind().pool());
+        final FleetOracle oracle = fleet.oracle();
+        final List<Integer> left = siblings.stream()
+                .filter(id -> oracle.chunk(id).health() != Health.LOST)
+                .toList();
+        final int tolerance = left.size() + 1 - extent.kind().needed();
+        return level == 0
+                || oracle.siblingsInDomain(left, destination, level)
+                        < Math.max(tolerance, oracle.siblingsInDomain(left, source, level) + 1);
     }
 }
