@@ -4,6 +4,7 @@ import io.stowage.client.InProcessServer;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.inprocess.InProcessEndpoint;
 import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentTable;
@@ -195,7 +196,7 @@ final class LocalServer implements InProcessServer, KeeperInterceptor, LocalEngi
         engine.close();
     }
 
-    private final class LocalSession implements InProcessServer.Session {
+    private final class LocalSession implements InProcessEndpoint.Session {
         private final Queue<DirectBuffer> requests = new ConcurrentLinkedQueue<>();
         private final Queue<DirectBuffer> replies = new ConcurrentLinkedQueue<>();
         private final long id;

@@ -5,6 +5,7 @@ import io.stowage.client.InProcessServer;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.inprocess.InProcessEndpoint;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
@@ -108,7 +109,7 @@ final class SimulatedServer implements InProcessServer, LocalEngine.Observer, Au
         engine.close();
     }
 
-    private final class KeeperSession implements InProcessServer.Session {
+    private final class KeeperSession implements InProcessEndpoint.Session {
         private final Queue<DirectBuffer> inbox = new ArrayDeque<>();
         private final long id;
         private final int sender;
