@@ -155,7 +155,7 @@ final class LocalServer implements InProcessServer, KeeperInterceptor, LocalEngi
     }
 
     @Override
-    public InProcessServer.@Nullable Session open(final CommandIdentity identity) {
+    public InProcessEndpoint.@Nullable Session open(final CommandIdentity identity) {
         if (!isUp) {
             return null;
         }

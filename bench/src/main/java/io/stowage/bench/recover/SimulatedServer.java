@@ -69,7 +69,7 @@ final class SimulatedServer implements InProcessServer, LocalEngine.Observer, Au
     }
 
     @Override
-    public InProcessServer.@Nullable Session open(final CommandIdentity identity) {
+    public InProcessEndpoint.@Nullable Session open(final CommandIdentity identity) {
         if (!isUp) {
             return null;
         }
