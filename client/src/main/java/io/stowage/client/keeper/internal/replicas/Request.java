@@ -31,6 +31,7 @@ abstract class Request<T extends @Nullable Object> {
     private final long submittedAtNs;
     private Stage stage = Stage.QUEUED;
     private String obstacle = "an earlier request to the extent has not ended";
+    private @Nullable String lastFailure;
     private @Nullable Runnable completion;
     private boolean isAnswered;
     private long delayNs;
@@ -90,12 +91,19 @@ abstract class Request<T extends @Nullable Object> {
         }
         if (!isAnswered() && access.runningNs() - submittedAtNs >= access.timeoutNs()) {
             final long waitedMs = TimeUnit.NANOSECONDS.toMillis(access.runningNs() - submittedAtNs);
-            answerWith(failure("it has timed out after " + waitedMs + " ms; " + obstacle));
+            answerWith(failure("it has timed out after " + waitedMs + " ms; " + describeDelay()));
         }
         if (isAnswered() && !hasEnded() && !mustFinish()) {
             end();
         }
         return work;
+    }
+
+    /** A timeout may come in the middle of an attempt. The previous attempt then knows the cause. */
+    private String describeDelay() {
+        return lastFailure == null || lastFailure.equals(obstacle)
+                ? obstacle
+                : obstacle + "; before that, " + lastFailure;
     }
 
     private boolean tryStep(final Lane lane) {
@@ -119,6 +127,7 @@ abstract class Request<T extends @Nullable Object> {
     final boolean retry(final String reason) {
         release();
         obstacle = reason;
+        lastFailure = reason;
         delayNs = Math.clamp(2 * delayNs, MIN_DELAY_NS, MAX_DELAY_NS);
         notBeforeNs = access.runningNs() + delayNs;
         return true;
