@@ -54,9 +54,10 @@ final class FaultyNetwork implements SegmentTransport {
         holds = _ -> false;
     }
 
-    List<Integer> chunksAsked(final Operation operation) {
+    /** Returns the chunk of each read of data. A probe reads none. */
+    List<Integer> chunksRead() {
         return sent.stream()
-                .filter(request -> request.operation() == operation)
+                .filter(request -> request.operation() == Operation.READ && request.length() > 0)
                 .map(SegmentRequest::chunk)
                 .toList();
     }

@@ -48,7 +48,7 @@ class ReplicaFailureTest extends ReplicaFixture {
 
         IntStream.range(0, 12).forEach(_ -> assertThat(read(id, 0, 1)).isEqualTo("a"));
 
-        assertThat(network.chunksAsked(Operation.READ)).containsOnlyOnce(hung);
+        assertThat(network.chunksRead()).containsOnlyOnce(hung);
         assertThat(chunks(id)).contains(hung);
     }
 

@@ -64,7 +64,7 @@ class ReplicaOrderTest extends ReplicaFixture {
             assertThat(read(id, 0, 3)).isEqualTo("old");
         }
 
-        assertThat(network.chunksAsked(Operation.READ)).hasSize(6);
+        assertThat(network.chunksRead()).hasSize(6);
         assertThat(write).isNotDone();
         assertThat(stowage.await(overlapping)).isEqualTo("w");
     }
@@ -73,8 +73,7 @@ class ReplicaOrderTest extends ReplicaFixture {
     void shouldSpreadReadsAndPreferTheAttachedNode() {
         final long id = written("a");
         IntStream.range(0, 9).forEach(_ -> read(id, 0, 1));
-        assertThat(chunks(id))
-                .allMatch(chunk -> Collections.frequency(network.chunksAsked(Operation.READ), chunk) == 3);
+        assertThat(chunks(id)).allMatch(chunk -> Collections.frequency(network.chunksRead(), chunk) == 3);
 
         final int local = chunks(id).getLast();
         table.policy = ExtentPolicy.of(KIND)
@@ -82,7 +81,7 @@ class ReplicaOrderTest extends ReplicaFixture {
         network.sent.clear();
         IntStream.range(0, 3).forEach(_ -> read(id, 0, 1));
 
-        assertThat(network.chunksAsked(Operation.READ)).containsExactly(local, local, local);
+        assertThat(network.chunksRead()).containsExactly(local, local, local);
     }
 
     @Test

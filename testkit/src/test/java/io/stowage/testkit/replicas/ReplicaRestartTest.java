@@ -11,6 +11,7 @@ import io.stowage.testkit.replicas.MemoryTable.Commits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -101,6 +102,25 @@ class ReplicaRestartTest extends ReplicaFixture {
         table.commits = Commits.STORED;
         stowage.await(write);
         assertReplicas(id, "two");
+    }
+
+    /** The keeper forgets what a listing has shown if that disk stops answering. */
+    @Test
+    void shouldFindAnInterruptedFirstWriteThatTheListingsDoNotShow() {
+        final long id = allocate(KIND);
+        final int reached = chunks(id).getFirst();
+        network.holds = request -> FaultyNetwork.isWrite(request) && request.chunk() != reached;
+        final var _ = write(id, 0, "one");
+        final Map<Long, MemoryStorage.Stored> disk = storage(reached, Tier.CAPACITY).segments;
+        stowage.await("one replica has the write", () -> disk.containsKey(id));
+        final MemoryStorage.Stored unfinished = Objects.requireNonNull(disk.remove(id));
+        restart();
+        advance(2);
+        disk.put(id, unfinished);
+
+        stowage.await(write(id, 3, "two"));
+
+        assertReplicas(id, "onetwo");
     }
 
     @Test

@@ -365,7 +365,6 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
                     proof,
                     writes,
                     listings,
-                    generations,
                     evidence,
                     calls,
                     (id, chunk) -> markStaleAsync(id, chunk, polledAtNs));

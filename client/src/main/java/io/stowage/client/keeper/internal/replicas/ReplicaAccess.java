@@ -11,7 +11,6 @@ import io.stowage.client.keeper.internal.calls.CallDispatcher;
 import io.stowage.client.keeper.internal.cluster.ChunkMap;
 import io.stowage.client.keeper.internal.cluster.Lease;
 import io.stowage.client.keeper.internal.listing.Listings;
-import io.stowage.client.keeper.internal.listing.SegmentGenerations;
 import io.stowage.client.keeper.internal.safety.EvidenceCollector;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.trust.Fencing;
@@ -43,7 +42,6 @@ public final class ReplicaAccess {
     private final TableProof proof;
     private final WriteGate writes;
     private final Listings listings;
-    private final SegmentGenerations differences;
     private final EvidenceCollector evidence;
     private final CallDispatcher errors;
     private final StaleMarks marks;
@@ -58,7 +56,6 @@ public final class ReplicaAccess {
             final TableProof proof,
             final WriteGate writes,
             final Listings listings,
-            final SegmentGenerations differences,
             final EvidenceCollector evidence,
             final CallDispatcher errors,
             final StaleMarks marks) {
@@ -72,7 +69,6 @@ public final class ReplicaAccess {
         this.proof = proof;
         this.writes = writes;
         this.listings = listings;
-        this.differences = differences;
         this.evidence = evidence;
         this.errors = errors;
         this.marks = marks;
@@ -126,13 +122,12 @@ public final class ReplicaAccess {
         return ids.stream().filter(chunks::isAlive).count();
     }
 
-    /** Returns whether it is known that no current replica has a write of an earlier keeper that the table lacks. */
+    /**
+     * Returns whether it is known that no current replica has a write of an earlier keeper that the table lacks. Listings
+     * cannot show that: they may skip an extent, and what they found is forgotten when a disk stops answering.
+     */
     boolean isFreeOfEarlierWrites(final Extent extent) {
-        if (extent.generation() != 0) {
-            return link.generations.hasIssued(extent.generation());
-        }
-        return differences.isSettled(extent)
-                && extent.currentChunks().stream().allMatch(chunk -> listings.listedAt(chunk) > 0);
+        return link.generations.hasIssued(extent.generation());
     }
 
     long nextGeneration(final Extent extent) {
