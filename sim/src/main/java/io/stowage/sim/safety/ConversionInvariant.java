@@ -181,7 +181,7 @@ final class ConversionInvariant {
                         : here == null ? policy.capacity() : null;
                 if (target != null && extent.stale() == 0 && !reportsObstacle(em, policy)) {
                     final FreeChunks free = FreeChunks.of(target, space, oracle);
-                    if (free.nodes() >= target.segments()
+                    if (free.canHold(target, fleet.rules.level(target.pool()))
                             && free.chunks().size()
                                     == FreeChunks.rows(target, space, oracle).size()) {
                         return "extent manager " + em.id + " does not convert " + extent + " to " + target;

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The chunks that certainly have space for a segment of a given kind. Invariants that demand a placement rely only on
@@ -33,5 +34,20 @@ record FreeChunks(List<ChunkFacts> chunks) {
 
     long nodes() {
         return chunks.stream().map(ChunkFacts::node).distinct().count();
+    }
+
+    /** Returns whether each segment can have its own node, under the survival rule of this level; 0 is no rule. */
+    boolean canHold(final ExtentKind kind, final int level) {
+        return (level == 0 ? nodes() : nodes(level, kind.segments() - kind.needed())) >= kind.segments();
+    }
+
+    /** Counts the nodes, but at most {@code limit} in each failure domain of a level. */
+    private long nodes(final int level, final int limit) {
+        return chunks.stream()
+                .collect(Collectors.groupingBy(chunk -> chunk.domains().get(level)))
+                .values()
+                .stream()
+                .mapToLong(domain -> Math.min(limit, new FreeChunks(domain).nodes()))
+                .sum();
     }
 }

@@ -67,10 +67,12 @@ final class RepairInvariant {
                         return new InvariantBroken("S19", what);
                     }
                     final ExtentKind other = em.policy(extent.id()).capacity();
+                    // The survival rule binds a drain, but not a rebuild.
+                    final int level = isMove ? fleet.rules.level(extent.kind().pool()) : 0;
                     if (other != null
                             && extent.kind().tier() != other.tier()
                             && other.segments() - other.needed() >= spare
-                            && FreeChunks.of(other, space, oracle).nodes() >= other.segments()) {
+                            && FreeChunks.of(other, space, oracle).canHold(other, level)) {
                         world.seen.add("repair needs the other tier");
                         return new InvariantBroken("S22", what + ", although there is space for " + other);
                     }

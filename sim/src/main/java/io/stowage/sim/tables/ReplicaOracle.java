@@ -145,7 +145,7 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         if (write == null || extent == null || !extent.currentChunks().contains(request.chunk())) {
             return;
         }
-        write.replicas = extent.segments().size();
+        write.replicas = sender.table.knownReplicas(extent);
         if (sender.life == Life.RUNNING) {
             checkNewGeneration(write, request.generation());
             checkNoOtherWrite(write, request.generation(), extent);

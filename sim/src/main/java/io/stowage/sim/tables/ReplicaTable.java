@@ -4,6 +4,8 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.sim.store.MemoryTable;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,9 @@ sealed class ReplicaTable extends UnreliableTable {
     /** Runs after each commit of an extent, and before its answer. */
     Runnable commitListener = () -> {};
 
+    /** Each extent's replica count before its last commit. */
+    private final Map<Long, Integer> earlierReplicas = new HashMap<>();
+
     ReplicaTable(final History history, final Mode mode, final LongFunction<ExtentPolicy> policies) {
         super(history, mode, policies);
     }
@@ -57,6 +62,14 @@ sealed class ReplicaTable extends UnreliableTable {
         }
     }
 
+    /** Returns the lowest replica count that the keeper may assume. It learns of a commit only with the answer. */
+    int knownReplicas(final Extent extent) {
+        final int replicas = extent.segments().size();
+        return isPending(extent.id())
+                ? Math.min(replicas, earlierReplicas.getOrDefault(extent.id(), replicas))
+                : replicas;
+    }
+
     /** A blocking save follows the generations that are being recorded, and keeps them. */
     @Override
     public void save(final Extent extent) throws IOException {
@@ -72,11 +85,14 @@ sealed class ReplicaTable extends UnreliableTable {
 
     @Override
     protected void apply(final long id, final @Nullable Extent extent, final Fate fate) {
-        final boolean wasStored = onDisk(id) != null;
+        final Extent earlier = onDisk(id);
+        if (earlier != null) {
+            earlierReplicas.put(id, earlier.segments().size());
+        }
         super.apply(id, extent, fate);
         if (onDisk(id) != null) {
             deleted.remove(id);
-        } else if (wasStored) {
+        } else if (earlier != null) {
             deleted.add(id);
         }
         commitListener.run();
