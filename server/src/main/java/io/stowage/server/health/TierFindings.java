@@ -23,7 +23,7 @@ final class TierFindings {
     static void add(final List<Finding> findings, final List<TierState> tiers, final SettingText settings) {
         for (final TierState tier : tiers) {
             if (tier.tiering().sinksRefused() > 0) {
-                findings.add(finding(
+                findings.add(refusal(
                         HealthCode.SINK_BLOCKED,
                         tier,
                         tier.tiering().sinksRefused(),
@@ -31,7 +31,7 @@ final class TierFindings {
                         TierText.fill(tier) + "; " + capacityFill(tier)));
             }
             if (tier.tiering().pinsRefused() > 0) {
-                findings.add(finding(
+                findings.add(refusal(
                         HealthCode.PIN_BLOCKED,
                         tier,
                         tier.tiering().pinsRefused(),
@@ -42,6 +42,17 @@ final class TierFindings {
                 findings.add(locality(tier, settings));
             }
         }
+    }
+
+    /** The reports do not say why space was refused. Under a survival rule, more space may not help. */
+    private static Finding refusal(
+            final HealthCode code, final TierState tier, final long extents, final String what, final String detail) {
+        final Finding finding = finding(code, tier, extents, what, detail);
+        return tier.reports().hasRule()
+                ? finding.withHint(finding.hint()
+                        + "; SURVIVE_LOSS_OF also refuses a layout that would not survive the loss of a "
+                        + SurvivalText.ruleDomain(tier.reports()) + " ('stowage explain' says which cause applies)")
+                : finding;
     }
 
     private static String capacityFill(final TierState tier) {

@@ -125,6 +125,21 @@ class TierStatusTest {
     }
 
     @Test
+    void shouldNameTheSurvivalRuleAsACauseOfBlockedSinksAndPins() {
+        reportUsage(100, 35, 50);
+        reportSpread("'local':1", "'sinksRefused':3,'pinsRefused':1");
+        assertThat(health()).doesNotContain("SURVIVE_LOSS_OF");
+
+        site.run("{'command':'setConfig','key':'SURVIVE_LOSS_OF','value':1}");
+        reportSpread("'local':1", "'sinksRefused':3,'pinsRefused':1");
+
+        assertThat(health())
+                .contains(
+                        "or free space there; SURVIVE_LOSS_OF also refuses a layout that would not survive the loss of a node",
+                        "in maintenance; SURVIVE_LOSS_OF also refuses");
+    }
+
+    @Test
     void shouldShowNoFigureOfAnOutdatedOrIncompleteReport() {
         reportUsage(100, 62, 10);
         reportSpread("'local':276,'remote':24", "'sinkBytes':" + 12 * GIB + ",'sinksRefused':3");
