@@ -34,6 +34,7 @@ public final class MemberEncryption {
     private final MemberEndpoints members;
     private final MemberEndpoints.@Nullable Member self;
     private final NanoClock clock;
+    private final Supplier<CipherLibrary> ciphers;
     private final StreamOwners owners;
     private final Map<Rejection, AtomicLong> rejected = new EnumMap<>(Rejection.class);
     private final AtomicLong handshakes = new AtomicLong();
@@ -46,12 +47,14 @@ public final class MemberEncryption {
             final Supplier<Secrets> secrets,
             final MemberEndpoints members,
             final MemberEndpoints.@Nullable Member self,
-            final NanoClock clock) {
+            final NanoClock clock,
+            final Supplier<CipherLibrary> ciphers) {
         this.mode = mode;
         this.secrets = secrets;
         this.members = members;
         this.self = self;
         this.clock = clock;
+        this.ciphers = ciphers;
         owners = new StreamOwners(clock);
         for (final Rejection reason : Rejection.values()) {
             rejected.put(reason, new AtomicLong());
@@ -73,27 +76,35 @@ public final class MemberEncryption {
                 }
             }
         }
-        return new MemberEncryption(mode, secrets, members, members.member(member), SystemNanoClock.INSTANCE).preload();
+        return new MemberEncryption(
+                        mode, secrets, members, members.member(member), SystemNanoClock.INSTANCE, CipherLibrary::best)
+                .preload();
     }
 
     /** Returns the encryption of a backup, which authenticates with the operator secret. */
     public static MemberEncryption ofBackup(
             final EncryptionMode mode, final Secrets secrets, final MemberEndpoints members) {
-        return new MemberEncryption(mode, () -> secrets, members, null, SystemNanoClock.INSTANCE).preload();
+        return new MemberEncryption(mode, () -> secrets, members, null, SystemNanoClock.INSTANCE, CipherLibrary::best)
+                .preload();
     }
 
-    /** Loads the JDK's algorithms in the background, which would otherwise delay the media driver's first handshake. */
+    /** Loads the algorithms in the background, which would otherwise delay the media driver's first handshake. */
     private MemberEncryption preload() {
         if (isEnabled()) {
             Thread.ofPlatform().daemon().name("stowage-cipher-preload").start(() -> {
                 try {
                     new NoiseHandshake(new byte[0], randomKey(), randomKey()).write(payload(0));
+                    ciphers();
                 } catch (final InvalidKeyException impossible) {
                     throw new IllegalStateException(impossible);
                 }
             });
         }
         return this;
+    }
+
+    CipherLibrary ciphers() {
+        return ciphers.get();
     }
 
     /** Returns whether encryption is optional or required. This never changes. */

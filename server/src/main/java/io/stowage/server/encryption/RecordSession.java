@@ -31,7 +31,7 @@ final class RecordSession {
     private long sentCount;
     private long forgeryCount;
 
-    /** The cipher is fastest between separate arrays. */
+    /** The JDK's cipher is fastest between separate arrays. */
     private static final class Buffers {
         private final ByteBuffer header = ByteBuffer.allocate(EnvelopeLayout.HEADER_LENGTH);
         private final byte[] in = new byte[1 << 16];
@@ -48,8 +48,8 @@ final class RecordSession {
         this.encryption = encryption;
         this.id = id;
         this.key = key;
-        outgoing = handshake.split(isInitiator);
-        incoming = handshake.split(!isInitiator);
+        outgoing = handshake.split(isInitiator, encryption.ciphers());
+        incoming = handshake.split(!isInitiator, encryption.ciphers());
         createdNs = encryption.nowNs();
         receivedNs = createdNs;
     }

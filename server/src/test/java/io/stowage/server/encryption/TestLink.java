@@ -29,6 +29,8 @@ final class TestLink {
     long nowNs;
     Secrets senderSecrets = newSecrets();
     Secrets receiverSecrets = senderSecrets;
+    CipherLibrary senderCiphers = CipherLibrary.best();
+    CipherLibrary receiverCiphers = CipherLibrary.best();
     Initiator initiator;
     Responder responder;
 
@@ -49,9 +51,15 @@ final class TestLink {
     }
 
     TestLink(final EncryptionMode senderMode, final EncryptionMode receiverMode, final boolean isToBackup) {
-        sender = new MemberEncryption(senderMode, () -> senderSecrets, MEMBERS, MEMBERS.member(0), () -> nowNs);
+        sender = new MemberEncryption(
+                senderMode, () -> senderSecrets, MEMBERS, MEMBERS.member(0), () -> nowNs, () -> senderCiphers);
         receiver = new MemberEncryption(
-                receiverMode, () -> receiverSecrets, MEMBERS, isToBackup ? null : MEMBERS.member(1), () -> nowNs);
+                receiverMode,
+                () -> receiverSecrets,
+                MEMBERS,
+                isToBackup ? null : MEMBERS.member(1),
+                () -> nowNs,
+                () -> receiverCiphers);
         initiator = new Initiator(sender, DESTINATION, true, (datagram, _) -> enqueue(false, datagram));
         responder = newResponder(DESTINATION);
     }
