@@ -7,6 +7,7 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.Segment;
+import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.Tier;
@@ -110,7 +111,7 @@ final class ConversionInvariant {
     }
 
     private void checkCancelled(final ExtentApplication em, final Conversion conversion) {
-        if (!hasLost(em, conversion.sources()) && !hasLost(em, conversion.destinations())) {
+        if (!hasLost(em, neededSources(conversion)) && !hasLost(em, conversion.destinations())) {
             return;
         }
         world.seen.add("chunk of a conversion lost");
@@ -123,6 +124,15 @@ final class ConversionInvariant {
                     "extent manager " + em.id + " has lost a chunk, but does not cancel the conversion of "
                             + conversion.extent() + " to " + conversion.destinations());
         }
+    }
+
+    /** A conversion that may serve as a rebuild or drain goes on after the loss of a source that it does not read. */
+    private static List<Chunk> neededSources(final Conversion conversion) {
+        final List<Chunk> sources = conversion.sources();
+        final ExtentKind kind = conversion.extent().kind();
+        final boolean mayRepair = sources.size() < kind.segments()
+                || sources.stream().anyMatch(source -> source.adminState() != AdminState.IN_USE);
+        return mayRepair ? sources.stream().limit(kind.needed()).toList() : sources;
     }
 
     private static boolean hasLost(final ExtentApplication em, final List<Chunk> atStart) {
