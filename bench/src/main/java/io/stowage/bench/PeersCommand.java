@@ -1,11 +1,14 @@
 package io.stowage.bench;
 
+import io.stowage.bench.curve.CurveChart;
+import io.stowage.bench.curve.CurveOptions;
 import io.stowage.bench.headline.HeadlineBenchmark;
 import io.stowage.bench.headline.HeadlineBenchmark.Size;
 import io.stowage.bench.headline.HeadlineReport;
 import io.stowage.bench.placement.peer.PeerBuild;
 import io.stowage.bench.production.ProductionBenchmark;
 import io.stowage.bench.production.ProductionOptions;
+import io.stowage.bench.production.ProductionReport;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,8 +55,19 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
     @Option(names = "--warm-up-seconds", description = "Unmeasured time before each load (default: 24).")
     private @Nullable Integer warmUpSeconds;
 
-    @Option(names = "--seconds", description = "Measured time of each row (default: 8).")
+    @Option(
+            names = "--seconds",
+            description = "Measured time of each row (default: 8), and of each rate of the curve (default: 60).")
     private @Nullable Integer seconds;
+
+    @Option(
+            names = "--rates",
+            split = ",",
+            description = "Requests per second of the rows curve and floor (default: 100,1000,10000).")
+    private @Nullable List<Integer> rates;
+
+    @Option(names = "--charts", paramLabel = "DIR", description = "Write an SVG chart of the latency curve here.")
+    private @Nullable Path charts;
 
     @Option(
             names = {"--freezes", "--rounds"},
@@ -74,6 +88,7 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
 
     @Override
     PeersReport measure(final PrintStream progress) {
+        final CurveOptions curve = quick ? CurveOptions.QUICK : CurveOptions.DEFAULT;
         final ProductionOptions options = new ProductionOptions(
                 rows,
                 !withoutEtcd,
@@ -82,7 +97,10 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
                 Objects.requireNonNullElse(freezes, quick ? 1 : 3),
                 settings,
                 memberOptions,
-                launcher);
+                launcher,
+                new CurveOptions(
+                        Objects.requireNonNullElse(rates, curve.rates()),
+                        Objects.requireNonNullElse(seconds, curve.seconds())));
         // The standalone server runs in this JVM, so it goes first, before other transports affect its compiled code.
         final HeadlineReport standalone = only == Comparison.CLUSTER
                 ? null
@@ -91,5 +109,13 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
         return new PeersReport(
                 only == Comparison.STANDALONE ? null : ProductionBenchmark.run(options, directory, progress),
                 standalone);
+    }
+
+    @Override
+    void afterPrinting(final PeersReport report) {
+        final ProductionReport cluster = report.cluster();
+        if (charts != null && cluster != null) {
+            CurveChart.write(cluster.curve(), charts);
+        }
     }
 }

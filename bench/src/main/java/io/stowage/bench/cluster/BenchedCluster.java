@@ -81,6 +81,11 @@ public final class BenchedCluster implements AutoCloseable {
         return members;
     }
 
+    /** Returns the members' processes, by member index. */
+    public List<ProcessHandle> processes() {
+        return processes.stream().map(ServerProcess::handle).toList();
+    }
+
     /** Returns the members' data directories. */
     List<Path> directories() {
         return IntStream.range(0, options.members()).mapToObj(this::home).toList();

@@ -33,12 +33,15 @@ public final class Daemons implements AutoCloseable {
 
     private static final long SERVED_ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private static final long NODE_STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final List<ChunkClient> clients = new ArrayList<>();
     private final BitSet acked = new BitSet();
     private final long lateNs;
     private final int perNode;
     private final long[] polledNs;
     private long nextRoundNs = System.nanoTime();
+    private int nextNode;
     private long polls;
     private long acks;
     private long lost;
@@ -111,6 +114,19 @@ public final class Daemons implements AutoCloseable {
             }
         }
         nextRoundNs = startNs + Math.max(ROUND_NS, System.nanoTime() - startNs) + lateNs;
+    }
+
+    /**
+     * Waits briefly, and polls the chunks of the next node. Unlike {@link #round}, this does not send the keepalives of all nodes in
+     * one burst, which separate machines would not do either.
+     */
+    public void pollNextNode() {
+        LockSupport.parkNanos(NODE_STEP_NS);
+        for (int i = nextNode * perNode; i < Math.min((nextNode + 1) * perNode, clients.size()); i++) {
+            clients.get(i).poll();
+            polls++;
+        }
+        nextNode = (nextNode + 1) % polledNs.length;
     }
 
     long polls() {

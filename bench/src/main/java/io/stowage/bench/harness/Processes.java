@@ -16,9 +16,13 @@ public final class Processes {
 
     /** Returns the CPU time of all threads, in user and kernel mode. */
     public static double cpuSeconds(final Process process) {
+        return cpuSeconds(process.toHandle());
+    }
+
+    public static double cpuSeconds(final ProcessHandle process) {
         return process.info()
                         .totalCpuDuration()
-                        .orElseThrow(() -> exited(process))
+                        .orElseThrow(() -> exited(process.pid()))
                         .toNanos()
                 / 1e9;
     }
@@ -36,7 +40,7 @@ public final class Processes {
     private static long memoryBytes(final Process process, final String file, final String field) {
         try (Stream<String> lines = Files.lines(Path.of("/proc/" + process.pid(), file))) {
             final String resident =
-                    lines.filter(line -> line.startsWith(field)).findFirst().orElseThrow(() -> exited(process));
+                    lines.filter(line -> line.startsWith(field)).findFirst().orElseThrow(() -> exited(process.pid()));
             return Long.parseLong(resident.replaceAll("\\D", "")) << 10;
         } catch (final IOException e) {
             throw new BenchException("cannot read the server's memory use: " + FileErrors.describe(e), e);
@@ -54,7 +58,7 @@ public final class Processes {
         processes.forEach(process -> process.onExit().join());
     }
 
-    private static BenchException exited(final Process process) {
-        return new BenchException("the server process " + process.pid() + " has exited");
+    private static BenchException exited(final long pid) {
+        return new BenchException("the server process " + pid + " has exited");
     }
 }

@@ -95,6 +95,10 @@ public final class ServerProcess implements AutoCloseable {
         return process.pid();
     }
 
+    public ProcessHandle handle() {
+        return process.toHandle();
+    }
+
     /** Returns the CPU time of all threads, in user and kernel mode. */
     public double cpuSeconds() {
         requireRunning();

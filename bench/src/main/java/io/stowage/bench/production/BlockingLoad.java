@@ -34,7 +34,8 @@ final class BlockingLoad {
         try (ExecutorService threads = Executors.newFixedThreadPool(clients)) {
             try {
                 for (int i = 0; i < clients; i++) {
-                    results.add(threads.submit(load::write));
+                    final int number = i;
+                    results.add(threads.submit(() -> load.write(number)));
                 }
                 Wait.until(
                         "the clients to connect",
@@ -63,14 +64,14 @@ final class BlockingLoad {
         return new Sample(latenciesNs, latenciesNs.getTotalCount(), elapsedNs);
     }
 
-    private Result write() {
+    private Result write(final int number) {
         final Result result = new Result(Sample.histogram(), new LongArrayList());
-        try (Contender.Writer writer = system.connect()) {
-            result.positions.addLong(writer.write(0));
+        try (Contender.BlockingClient client = system.connectBlocking(number)) {
+            result.positions.addLong(client.call());
             connected.countDown();
             while (!isStopped) {
                 final long sentNs = System.nanoTime();
-                final long position = writer.write(result.positions.size());
+                final long position = client.call();
                 if (isMeasuring) {
                     Sample.record(result.latenciesNs, System.nanoTime() - sentNs);
                 }

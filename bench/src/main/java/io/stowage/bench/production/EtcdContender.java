@@ -9,12 +9,13 @@ import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.stowage.bench.cluster.EtcdCluster;
 import io.stowage.bench.cluster.Members;
+import io.stowage.bench.curve.CurvePoint;
+import io.stowage.bench.curve.CurveSubject;
 import io.stowage.bench.daemons.Daemons;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.SelfSigned;
 import io.stowage.client.TlsFiles;
 import java.io.File;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,13 +32,13 @@ import org.agrona.CloseHelper;
 
 /** etcd with mutual TLS for clients and peers. Its gRPC clients connect to the leader, so that no write is forwarded. */
 final class EtcdContender implements Contender {
-    private static final ByteSequence KEY = ByteSequence.from("setting", StandardCharsets.UTF_8);
+    static final ByteSequence KEY = ByteSequence.from("setting", StandardCharsets.UTF_8);
 
     /** jetcd renews a lease after a third of this time, which is a chunk's keepalive interval. */
     private static final long LEASE_SECONDS = 6;
 
     /** Below the server's limit of 250 concurrent HTTP/2 streams. */
-    private static final int DEPTH_PER_CONNECTION = 128;
+    static final int DEPTH_PER_CONNECTION = 128;
 
     private final EtcdCluster cluster;
     private final SslContext tls;
@@ -98,10 +99,8 @@ final class EtcdContender implements Contender {
         final Client client = client();
         return new Writer() {
             @Override
-            public long write(final long value) {
-                return Wait.result(client.getKVClient().put(KEY, bytes(value)))
-                        .getHeader()
-                        .getRevision();
+            public void write(final long value) {
+                put(client, value);
             }
 
             @Override
@@ -117,12 +116,37 @@ final class EtcdContender implements Contender {
     }
 
     @Override
+    public BlockingClient connectBlocking(final int number) {
+        final Client client = client();
+        return new BlockingClient() {
+            @Override
+            public long call() {
+                return put(client, number);
+            }
+
+            @Override
+            public void close() {
+                client.close();
+            }
+        };
+    }
+
+    @Override
+    public CurveSubject curveSubject() {
+        return new CurveSubject(
+                CurvePoint.ETCD,
+                onReply -> new EtcdPuts(this::client, onReply),
+                cluster.processes().stream().map(Process::toHandle).toList(),
+                null);
+    }
+
+    @Override
     public double pipeline(final int depth, final LongPredicate sendsAtNs, final Runnable onReply) {
         final List<Client> clients = new ArrayList<>();
         try {
             while (clients.size() * DEPTH_PER_CONNECTION < depth) {
                 clients.add(client());
-                Wait.result(clients.getLast().getKVClient().put(KEY, bytes(0)));
+                put(clients.getLast(), 0);
             }
             final long versionBefore = stored(clients.getFirst()).getVersion();
             final Semaphore window = new Semaphore(depth);
@@ -165,6 +189,13 @@ final class EtcdContender implements Contender {
                 .authority("localhost")
                 .sslContext(tls)
                 .build();
+    }
+
+    /** Returns the write's revision. */
+    private static long put(final Client client, final long value) {
+        return Wait.result(client.getKVClient().put(KEY, bytes(value)))
+                .getHeader()
+                .getRevision();
     }
 
     private static KeyValue stored(final Client client) {

@@ -1,6 +1,11 @@
 package io.stowage.bench.production;
 
+import io.stowage.bench.cluster.EchoFloor;
 import io.stowage.bench.cluster.EtcdCluster;
+import io.stowage.bench.curve.CurvePoint;
+import io.stowage.bench.curve.CurveRun;
+import io.stowage.bench.curve.CurveSubject;
+import io.stowage.bench.daemons.Daemons;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.production.ProductionOptions.Part;
@@ -8,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +21,7 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Measures Stowage and then etcd. Only one cluster runs at a time. */
+/** Measures Stowage, then etcd, and then the floor of the latency curve. Only one cluster runs at a time. */
 public final class ProductionBenchmark {
     private static final String ENCRYPTION = "cluster.encryption";
     private static final int ROUNDS = 11;
@@ -24,7 +30,9 @@ public final class ProductionBenchmark {
     private final Path directory;
     private final PrintStream progress;
     private final List<String> notes = new ArrayList<>();
+    private final List<CurvePoint> curve = new ArrayList<>();
     private volatile @Nullable AutoCloseable running;
+    private boolean usesClassCache;
     private @Nullable String etcdVersion;
 
     private ProductionBenchmark(final ProductionOptions options, final Path directory, final PrintStream progress) {
@@ -55,32 +63,67 @@ public final class ProductionBenchmark {
             }
         }
         final LaunchedCluster cluster = create("stowage", options.settings());
-        final Map<Figure, Double> figures;
-        final boolean usesClassCache;
-        final boolean isEncrypted;
-        try (Contender stowage = new StowageContender(cluster)) {
-            figures = measurement("stowage", stowage)
-                    .run(
-                            options.rows(),
-                            () -> options.rows().contains(Part.FREEZE)
-                                    ? FrozenLeader.run(cluster, options.freezes(), progress)
-                                    : Map.of());
-            usesClassCache = cluster.usesClassCache();
-            isEncrypted = isEncrypted(cluster);
+        final boolean isEncrypted = isEncrypted(cluster);
+        final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+        if (options.needsSharedCluster()) {
+            figures.putAll(measureStowage(cluster));
         }
         if (!isEncrypted) {
             notes.add("Traffic between Stowage's members was NOT encrypted.");
         } else if (options.rows().contains(Part.ENCRYPTION)) {
             figures.putAll(compareEncryption());
         }
+        if (options.rows().contains(Part.CURVE)) {
+            // A new cluster, so that the curve does not depend on which other rows are measured.
+            measureStowageCurve(options.needsSharedCluster() ? create("curve", options.settings()) : cluster);
+        }
         final Map<Figure, Double> etcd = options.withEtcd() ? measureEtcd() : Map.of();
+        if (options.rows().contains(Part.FLOOR)) {
+            measureFloor();
+        }
         return new ProductionReport(
                 figures,
                 etcd,
+                curve,
                 new ProductionReport.Setup(cluster.setting("journal.sync"), isEncrypted, usesClassCache, etcdVersion),
                 notes,
                 options,
                 machine);
+    }
+
+    private Map<Figure, Double> measureStowage(final LaunchedCluster cluster) {
+        try (Contender stowage = new StowageContender(cluster)) {
+            final Map<Figure, Double> figures = measurement("stowage", stowage)
+                    .run(
+                            options.rows(),
+                            () -> options.rows().contains(Part.FREEZE)
+                                    ? FrozenLeader.run(cluster, options.freezes(), progress)
+                                    : Map.of());
+            usesClassCache = cluster.usesClassCache();
+            return figures;
+        }
+    }
+
+    private void measureStowageCurve(final LaunchedCluster cluster) {
+        try (Contender stowage = new StowageContender(cluster, Daemons::pollNextNode)) {
+            measureCurve(stowage);
+            usesClassCache = cluster.usesClassCache();
+        }
+    }
+
+    private void measureCurve(final Contender system) {
+        system.start();
+        system.startKeepAlives();
+        curve.addAll(CurveRun.measure(system.curveSubject(), options.curve(), options.warmUpSeconds(), progress));
+    }
+
+    private void measureFloor() {
+        try (EchoFloor echo = new EchoFloor(directory.resolve("echo"))) {
+            running = echo;
+            curve.addAll(CurveRun.measure(echo.subject(), options.curve(), options.warmUpSeconds(), progress));
+        }
+        // The echo has warmed up the schedule's code, and the baseline has no other.
+        curve.addAll(CurveRun.measure(CurveSubject.IDLE, options.curve(), 0, progress));
     }
 
     private static boolean isEncrypted(final LaunchedCluster cluster) {
@@ -134,6 +177,15 @@ public final class ProductionBenchmark {
             running = etcd;
             etcd.start();
             etcdVersion = etcd.version();
+        }
+        if (options.rows().contains(Part.CURVE)) {
+            try (Contender etcd = new EtcdContender(program, RunDirectory.newIn(directory))) {
+                running = etcd;
+                measureCurve(etcd);
+            }
+        }
+        if (!options.needsSharedCluster()) {
+            return Map.of();
         }
         try (Contender etcd = new EtcdContender(program, RunDirectory.newIn(directory))) {
             running = etcd;

@@ -1,5 +1,6 @@
 package io.stowage.bench.production;
 
+import io.stowage.bench.curve.CurveOptions;
 import io.stowage.bench.harness.Bounds;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings additional {@code key=value} settings of Stowage's members.
  * @param memberOptions additional JVM options of Stowage's members.
  * @param launcher the {@code stowage} command that runs the members, or null for this checkout's.
+ * @param curve the rates and the time of the rows {@code CURVE} and {@code FLOOR}.
  */
 public record ProductionOptions(
         Set<Part> rows,
@@ -22,8 +24,9 @@ public record ProductionOptions(
         int freezes,
         List<String> settings,
         List<String> memberOptions,
-        @Nullable String launcher) {
-    /** A group of rows that can be selected. The first start is always measured. */
+        @Nullable String launcher,
+        CurveOptions curve) {
+    /** A group of rows that can be selected. The first start is measured with every group but the curve and its floor. */
     public enum Part {
         /** CPU and memory without load. */
         IDLE,
@@ -35,6 +38,10 @@ public record ProductionOptions(
         PIPELINED,
         /** The latency of one blocking client. */
         LATENCY,
+        /** The latency at fixed rates, and the members' CPU and garbage for each request. */
+        CURVE,
+        /** The same for an Aeron Cluster echo, and for a thread that only keeps the schedule. */
+        FLOOR,
         /** The outage of each kind of client when the leader is frozen. */
         FREEZE,
         /** The pipelined throughput without encryption between the members. */
@@ -63,5 +70,10 @@ public record ProductionOptions(
         Bounds.require("--warm-up-seconds", warmUpSeconds, 0, 600);
         Bounds.require("--seconds", seconds, 1, 600);
         Bounds.require("--freezes", freezes, 1, 1_000);
+    }
+
+    /** Returns whether any row needs the cluster that all rows but the curve and its floor share. */
+    boolean needsSharedCluster() {
+        return !Set.of(Part.CURVE, Part.FLOOR).containsAll(rows);
     }
 }

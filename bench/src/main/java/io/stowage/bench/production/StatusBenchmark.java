@@ -1,6 +1,7 @@
 package io.stowage.bench.production;
 
 import io.stowage.bench.commands.CommandsBenchmark;
+import io.stowage.bench.curve.CurveOptions;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Grants;
 import io.stowage.bench.harness.BenchException;
@@ -49,7 +50,8 @@ public final class StatusBenchmark {
         sizes.forEach(
                 chunks -> Bounds.require("--chunks", chunks, Grants.REPLICAS * CHUNKS_PER_NODE, Limits.MAX_CHUNKS));
         final String program = launcher.toAbsolutePath().toString();
-        final ProductionOptions options = new ProductionOptions(Set.of(), false, 0, 1, 1, SETTINGS, List.of(), program);
+        final ProductionOptions options =
+                new ProductionOptions(Set.of(), false, 0, 1, 1, SETTINGS, List.of(), program, CurveOptions.DEFAULT);
         final List<LaunchedCluster> clusters = new ArrayList<>();
         final Map<String, List<String>> commands = new LinkedHashMap<>();
         try (RunDirectory directory = new RunDirectory(null)) {

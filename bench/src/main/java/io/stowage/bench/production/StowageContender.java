@@ -1,6 +1,9 @@
 package io.stowage.bench.production;
 
 import io.stowage.bench.cluster.Members;
+import io.stowage.bench.curve.CurvePoint;
+import io.stowage.bench.curve.CurveSubject;
+import io.stowage.bench.curve.PolledClient;
 import io.stowage.bench.daemons.Daemons;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Grants;
@@ -14,11 +17,12 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ReservationRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
-import java.io.Writer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
@@ -26,19 +30,28 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /** Stowage's cluster with SDK clients, which use TLS and client certificates. */
 final class StowageContender implements Contender {
-    /** The setting that blocking clients write. It has no effect while no chunk fails. */
+    /** The setting that must survive a restart. It has no effect while no chunk fails. */
     static final ConfigKey SETTING = ConfigKey.MASS_FAILURE_HOLD_MS;
 
     private static final int OUTAGE_MANAGER = 1_000;
+    private static final int FIRST_TIMED_MANAGER = 1_001;
 
     final LaunchedCluster cluster;
+    private final Consumer<Daemons> chunkPolling;
+    private final AtomicInteger timedIncarnation = new AtomicInteger();
     private CompletableFuture<?> keepAlives = CompletableFuture.completedFuture(null);
     private volatile boolean sendsKeepAlives;
     private int incarnation;
     private volatile int usedIds;
 
     StowageContender(final LaunchedCluster cluster) {
+        this(cluster, Daemons::round);
+    }
+
+    /** {@code chunkPolling} is called repeatedly once the chunks have registered. It must wait between polls. */
+    StowageContender(final LaunchedCluster cluster, final Consumer<Daemons> chunkPolling) {
         this.cluster = cluster;
+        this.chunkPolling = chunkPolling;
     }
 
     @Override
@@ -72,7 +85,7 @@ final class StowageContender implements Contender {
                 () -> {
                     try (daemons) {
                         while (sendsKeepAlives) {
-                            daemons.round();
+                            chunkPolling.accept(daemons);
                         }
                     }
                 },
@@ -90,8 +103,8 @@ final class StowageContender implements Contender {
         final BlockingOperator operator = operator();
         return new Writer() {
             @Override
-            public long write(final long value) {
-                return operator.configure(SETTING, value).orThrow().position();
+            public void write(final long value) {
+                operator.configure(SETTING, value).orThrow();
             }
 
             @Override
@@ -108,6 +121,21 @@ final class StowageContender implements Contender {
                 operator.close();
             }
         };
+    }
+
+    @Override
+    public ReservingManager connectBlocking(final int number) {
+        return new ReservingManager(
+                manager(FIRST_TIMED_MANAGER + number).incarnation(timedIncarnation.incrementAndGet()));
+    }
+
+    @Override
+    public CurveSubject curveSubject() {
+        return new CurveSubject(
+                CurvePoint.STOWAGE,
+                onReply -> PolledClient.start(connectBlocking(0), onReply),
+                cluster.processes().stream().map(Process::toHandle).toList(),
+                cluster::leader);
     }
 
     @Override

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.bench.cluster.EtcdCluster;
 import io.stowage.bench.cluster.Members;
+import io.stowage.bench.curve.CurveOptions;
+import io.stowage.bench.curve.CurveSubject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +31,7 @@ class MeasurementTest {
     @Test
     void shouldFailIfARestartLosesAWrite() {
         final ProductionOptions options = new ProductionOptions(
-                Set.of(ProductionOptions.Part.RESTART), false, 0, 1, 1, List.of(), List.of(), null);
+                Set.of(ProductionOptions.Part.RESTART), false, 0, 1, 1, List.of(), List.of(), null, CurveOptions.QUICK);
 
         assertThatThrownBy(
                         () -> new Measurement(new DiscardingCluster(), options, _ -> {}).run(options.rows(), Map::of))
@@ -46,7 +48,8 @@ class MeasurementTest {
                 1,
                 List.of(),
                 List.of(),
-                null);
+                null,
+                CurveOptions.QUICK);
         final DiscardingCluster cluster = new DiscardingCluster();
         final Process member = new ProcessBuilder("cat").start();
         cluster.processes = Collections.nCopies(Contender.MEMBERS, member);
@@ -65,7 +68,15 @@ class MeasurementTest {
     void shouldMeasureEtcd(@TempDir final Path directory) {
         assumeTrue(EtcdCluster.installed().isPresent(), "etcd is not on the PATH");
         final ProductionOptions options = new ProductionOptions(
-                EnumSet.allOf(ProductionOptions.Part.class), true, 0, 2, 1, List.of(), List.of(), null);
+                EnumSet.allOf(ProductionOptions.Part.class),
+                true,
+                0,
+                2,
+                1,
+                List.of(),
+                List.of(),
+                null,
+                CurveOptions.QUICK);
 
         try (Contender etcd = new EtcdContender(EtcdCluster.installed().orElseThrow(), directory)) {
             assertThat(new Measurement(etcd, options, System.out::println).run(options.rows(), Map::of))
@@ -82,17 +93,22 @@ class MeasurementTest {
                             Figure.CATCH_UP,
                             Figure.WIPED_CATCH_UP)
                     .allMatch(figure -> figure > 0);
+            CurveSmokeTest.assertMeasures(etcd.curveSubject());
         }
     }
 
-    private static final class DiscardingCluster implements Contender, Contender.Writer, Members {
+    private static final class DiscardingCluster
+            implements Contender, Contender.Writer, Contender.BlockingClient, Members {
         final List<String> events = new ArrayList<>();
         List<Process> processes = List.of();
 
         @Override
-        public long write(final long value) {
+        public long call() {
             return 1;
         }
+
+        @Override
+        public void write(final long value) {}
 
         @Override
         public long read() {
@@ -141,6 +157,16 @@ class MeasurementTest {
         @Override
         public Contender.Writer connect() {
             return this;
+        }
+
+        @Override
+        public Contender.BlockingClient connectBlocking(final int number) {
+            return this;
+        }
+
+        @Override
+        public CurveSubject curveSubject() {
+            return CurveSubject.IDLE;
         }
 
         @Override

@@ -43,13 +43,17 @@ public final class ChartStyle {
             "ozone", new Color(0x0369A1),
             "ceph", new Color(0x7E22CE));
 
+    /** The systems beside Stowage in the latency curve. */
+    private static final Map<String, Color> CURVE_COLORS =
+            Map.of("etcd", new Color(0x0369A1), "echo", new Color(0x4B5563));
+
     private static final Color OTHERS = new Color(0x9CA3AF);
 
     private ChartStyle() {}
 
-    /** Returns the chart colour of a placement policy, or grey for an unknown one. */
+    /** Returns the chart colour of a placement policy or system, or grey for an unknown one. */
     public static Color color(final String policy) {
-        return COLORS.getOrDefault(policy, OTHERS);
+        return COLORS.getOrDefault(policy, CURVE_COLORS.getOrDefault(policy, OTHERS));
     }
 
     /** Writes a chart as an SVG file, creating the directory if needed. */
