@@ -25,6 +25,8 @@ public final class Session implements SessionIdentity {
     private boolean isAwaitingClient;
     private long awaitingSinceNs;
     private boolean hasPendingWork;
+    private boolean hadSubscriber = true;
+    private long subscriberLostNs;
 
     /**
      * Creates a session in the CONNECTING state.
@@ -139,6 +141,15 @@ public final class Session implements SessionIdentity {
 
     ReplyChannel replies() {
         return replies;
+    }
+
+    /** Checks the response channel, and returns whether all checks for at least {@code timeNs} found no subscriber. */
+    boolean lacksSubscriberFor(final long timeNs, final long nowNs) {
+        if (hadSubscriber) {
+            subscriberLostNs = nowNs;
+        }
+        hadSubscriber = replies.isConnected();
+        return !hadSubscriber && nowNs - subscriberLostNs >= timeNs;
     }
 
     byte[] nonce() {

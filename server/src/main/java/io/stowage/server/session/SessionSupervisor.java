@@ -32,6 +32,12 @@ public final class SessionSupervisor {
      */
     private static final long THIRD_PARTY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /**
+     * How long an open session outlives its client's subscription. A client closes that right after it has sent its close
+     * message, which may still be on its way, or behind other requests.
+     */
+    static final long CLOSE_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final String NO_LINGER = "|linger=0";
 
     private final Aeron aeron;
@@ -320,7 +326,7 @@ public final class SessionSupervisor {
         if (settings.access().check(session.client()) != null) {
             return EndReason.SECRET_INVALID;
         }
-        return session.replies().isConnected() ? null : EndReason.RESPONSE_LOST;
+        return session.lacksSubscriberFor(CLOSE_WAIT_NS, nowNs) ? EndReason.RESPONSE_LOST : null;
     }
 
     private void onSendOutcome(final Session session, final SendOutcome outcome) {
