@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -42,6 +43,9 @@ public final class ClusterApi {
 
     /** The time allowed for the leader to replay its journal or finish a snapshot. */
     private static final Duration WORK_TIMEOUT = Duration.ofMinutes(10);
+
+    /** How long the first member may take for a census before the others are asked too. */
+    private static final Duration CENSUS_HEAD_START = Duration.ofMillis(500);
 
     private final List<TlsEndpoint> endpoints;
     private final SSLSocketFactory sockets;
@@ -83,32 +87,16 @@ public final class ClusterApi {
     }
 
     /**
-     * Asks all listed servers in parallel which members they can reach. Returns the first result that has a leader, or
-     * else the one with the most running members.
+     * Asks the listed servers which members they can reach.
      *
      * @throws NoAnswerException if no server provides a result.
      */
     MemberCensus census() {
-        final List<CompletableFuture<MemberCensus>> pending = endpoints.stream()
-                .map(endpoint -> CompletableFuture.supplyAsync(() -> censusAt(endpoint), Thread::startVirtualThread))
-                .toList();
-        final CompletableFuture<MemberCensus> firstWithLeader = new CompletableFuture<>();
-        final CompletableFuture<?>[] seen = pending.stream()
-                .map(each -> each.handle(
-                        (census, _) -> census != null && census.hasLeader() && firstWithLeader.complete(census)))
-                .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.anyOf(firstWithLeader, CompletableFuture.allOf(seen)).join();
-        if (firstWithLeader.isDone()) {
-            return firstWithLeader.resultNow();
-        }
-        return pending.stream()
-                .filter(each -> !each.isCompletedExceptionally())
-                .map(CompletableFuture::resultNow)
-                .max((one, other) -> one.running().size() - other.running().size())
-                .orElseThrow(() -> new NoAnswerException("no member answers over TLS. "
-                        + pending.stream()
-                                .map(each -> each.exceptionNow().getMessage())
-                                .collect(Collectors.joining(". "))));
+        return StaggeredCensus.take(
+                endpoints.stream()
+                        .<Supplier<MemberCensus>>map(endpoint -> () -> censusAt(endpoint))
+                        .toList(),
+                CENSUS_HEAD_START);
     }
 
     /** Returns whether any of the listed servers reports that it is starting. */
@@ -150,7 +138,7 @@ public final class ClusterApi {
                         () -> membersAt(endpoint).stream()
                                 .filter(row -> row.path("self").asBoolean(false))
                                 .forEach(row -> hosts.put(row.path("member").asInt(), endpoint.host())),
-                        Thread::startVirtualThread))
+                        RequestThreads::start))
                 .toList()
                 .forEach(pending -> pending.exceptionally(_ -> null).join());
         return hosts;

@@ -30,7 +30,7 @@ public final class StartupProbe {
 
     static <T> boolean isAnyStarting(final List<T> endpoints, final Opener<T> opener) {
         final List<CompletableFuture<Boolean>> replies = endpoints.stream()
-                .map(endpoint -> CompletableFuture.supplyAsync(() -> ask(endpoint, opener), Thread::startVirtualThread))
+                .map(endpoint -> CompletableFuture.supplyAsync(() -> ask(endpoint, opener), RequestThreads::start))
                 .toList();
         return replies.stream().anyMatch(CompletableFuture::join);
     }
