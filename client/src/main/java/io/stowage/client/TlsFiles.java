@@ -44,8 +44,10 @@ public record TlsFiles(
      */
     public SSLContext read() {
         try {
+            // The slowest step goes first, so that a new process can initialise TLS on another thread meanwhile.
+            final KeyManager[] own = keyManagers();
             final SSLContext context = SSLContext.getInstance(VERSION);
-            context.init(keyManagers(), ca == null ? null : trustManagers(ca), null);
+            context.init(own, ca == null ? null : trustManagers(ca), null);
             return context;
         } catch (final GeneralSecurityException | IOException unusable) {
             throw new StowageException("the TLS files cannot be used: " + FileErrors.describe(unusable));

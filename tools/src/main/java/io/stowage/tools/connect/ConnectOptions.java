@@ -166,7 +166,7 @@ public final class ConnectOptions {
         final Path path = directory.ofServerOrMember();
         final Settings settings = settings();
         final String requested = Optional.ofNullable(connect).orElseGet(() -> configured(settings));
-        if (isTls()) {
+        if (tls.isRequested() || Target.isTls(requested)) {
             return tls.open(connect, path, settings, timeoutNs, secrets(path, settings), clusterId);
         }
         final String aeronDirectory = aeronDirectory(path, settings);

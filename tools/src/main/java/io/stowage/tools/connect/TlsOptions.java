@@ -5,6 +5,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ClientSecrets;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.connect.Target;
+import io.stowage.common.connect.TlsPreload;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.config.Key;
 import io.stowage.server.door.TlsEndpoint;
@@ -62,6 +63,7 @@ public final class TlsOptions {
             final long timeoutNs,
             final ClientSecrets secrets,
             final @Nullable UUID clusterId) {
+        TlsPreload.start();
         return ServerConnection.overTls(
                 Target.tls(connect == null ? configured(settings) : connect, directory),
                 files(directory, settings),
