@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.Writer;
-import java.lang.management.ManagementFactory;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.JarURLConnection;
@@ -22,6 +21,7 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +33,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * Loads the classes of common commands during the launcher's training run, so that they are included in the JVM's class
  * cache.
  *
- * <p>For the client cache, it runs read-only commands against the same server as the original command. The server cache
+ * <p>For the command cache, it runs read-only commands against the same server as the original command. It repeats them
+ * against a {@link TrainingServer}, so that the cache serves TLS and shared memory whichever came first. The server cache
  * is trained on a dedicated server, which is started a second time to load its snapshot, and on a cluster of one
  * member with TLS.
  */
@@ -44,7 +45,10 @@ final class ClassCacheTraining {
             List.of("status", "--json"),
             List.of("chunk", "list"),
             List.of("node", "list"),
+            List.of("pool", "list"),
+            List.of("topology"),
             List.of("health"),
+            List.of("cluster", "status"),
             List.of("alloc", "--help"),
             List.of("free", "--help"));
 
@@ -57,10 +61,16 @@ final class ClassCacheTraining {
 
     private ClassCacheTraining() {}
 
-    /** Takes the training server's command line, or that of a client command, which is not run again. */
+    /**
+     * Takes the training server's command line. For the command cache, it takes a directory for temporary files instead,
+     * followed by the line of a client command, which is not run again.
+     */
     public static void main(final String[] args) {
         ProcessOutput.install();
-        System.exit(args[0].equals("serve") ? trainServer(args) : trainClient(connectionOptions(args)));
+        System.exit(
+                args[0].equals("serve")
+                        ? trainServer(args)
+                        : trainClient(Path.of(args[0]), connectionOptions(Arrays.copyOfRange(args, 1, args.length))));
     }
 
     private static int trainServer(final String... args) {
@@ -73,17 +83,37 @@ final class ClassCacheTraining {
         return status;
     }
 
-    private static int trainClient(final List<String> server) {
+    private static int trainClient(final Path files, final List<String> server) {
+        if (!runCommands(server)) {
+            return ExitCode.FAILED; // A cache without the classes of this server's sessions would stay slow.
+        }
+        trainTransports(files);
+        load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
+        return ExitCode.OK;
+    }
+
+    private static void trainTransports(final Path files) {
+        try (TrainingServer server = new TrainingServer(files)) {
+            if (server.awaitListener()) {
+                runCommands(server.overTls());
+                runCommands(server.overIpc());
+            }
+        } catch (final IOException portOrDiskUnavailable) {
+            return; // Commands then load the classes of other transports from the jars.
+        }
+    }
+
+    /** Runs the commands with the given options, unless the first one fails. Returns whether it succeeded. */
+    private static boolean runCommands(final List<String> server) {
         for (final List<String> command : COMMANDS) {
             final List<String> line = new ArrayList<>(command);
             line.addAll(server);
             if (Stowage.run(Terminal.ofProcess(), line.toArray(String[]::new)) != ExitCode.OK
                     && command.equals(COMMANDS.getFirst())) {
-                return ExitCode.FAILED; // A cache without the classes of a session would stay slow.
+                return false;
             }
         }
-        load(ALLOCATION, Stowage.class, io.stowage.client.StowageClient.class);
-        return ExitCode.OK;
+        return true;
     }
 
     /** Starts a member on loopback twice, and sends it a command over TLS each time. */
@@ -123,15 +153,9 @@ final class ClassCacheTraining {
 
     /** With the certificate authority in the cache, each start would verify the signatures of Bouncy Castle's jars. */
     private static void initInOtherProcess(final Path files) throws IOException {
-        final String java =
-                Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        final List<String> command = new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path")));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.startsWith("--"))
-                .forEach(command::add);
-        command.addAll(List.of(Stowage.class.getName(), "init", "--dir", files.toString(), "--tls"));
-        command.addAll(List.of("--members", "0=127.0.0.1:" + unusedPort()));
-        new ProcessBuilder(command).inheritIO().start().onExit().join();
+        TrainingServer.start("init", "--dir", files.toString(), "--tls", "--members", "0=127.0.0.1:" + unusedPort())
+                .onExit()
+                .join();
     }
 
     private static int unusedPort() throws IOException {

@@ -151,10 +151,11 @@ class LauncherIT {
             assertRuns(softly, "recording without sharing", with(plain, "STOWAGE_OPTS", "-Xshare:off"), status);
 
             // The classes are recorded by another process, after the first command has ended.
-            final Result first = run(scratch, with(plain, "STOWAGE_OPTS", "-Xlog:arguments:stderr"), status);
+            final String[] pools = {installed, "pool", "list", "--timeout", "60", "--dir", server.toString()};
+            final Result first = run(scratch, with(plain, "STOWAGE_OPTS", "-Xlog:arguments:stderr"), pools);
             assertThat(first.err()).contains("TieredStopAtLevel").doesNotContain("AOTMode");
-            assertThat(Cli.parse(first.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
-            final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
+            assertThat(first.status()).isZero();
+            final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
             while (caches(caches).isEmpty()) {
                 assertThat(System.nanoTime()).as("a cache is made").isLessThan(deadlineNs);
                 TimeUnit.MILLISECONDS.sleep(100);
@@ -164,6 +165,18 @@ class LauncherIT {
             assertThat(second.err())
                     .contains("Opened AOT cache " + caches(caches).getFirst());
             assertThat(Cli.parse(second.out()).get("cluster").stringValue()).isEqualTo(running.clusterId());
+
+            // The JVM loads all classes of its cache at startup. No command of this test has used TLS.
+            assertThat(run(scratch, with(plain, "STOWAGE_OPTS", "-Xlog:class+load:stdout"), installed, "--version")
+                            .out()
+                            .lines()
+                            .filter(line -> line.contains(" source: shared objects file"))
+                            .map(line -> line.replaceFirst(".* (\\S+) source: .*", "$1")))
+                    .contains(
+                            "sun.security.provider.certpath.PKIXCertPathValidator",
+                            "sun.net.www.protocol.https.HttpsURLConnectionImpl",
+                            "io.stowage.client.internal.tls.TlsTransport")
+                    .doesNotContain("io.stowage.server.standalone.ServerAgent");
 
             assertStartsWhateverTheCacheHolds(softly, installed, caches(caches).getFirst(), plain);
             softly.assertAll();
