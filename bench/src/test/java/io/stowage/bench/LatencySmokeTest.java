@@ -35,7 +35,10 @@ class LatencySmokeTest {
             assertThat(event.at("/latency/roundTrip/waited").asInt())
                     .isGreaterThanOrEqualTo(2 * 200 - 1)
                     .isEqualTo(event.at("/latency/roundTrip/allocations").asInt());
+            assertThat(event.at("/delays/prefetchingPoll/cpuNs").asLong()).isPositive();
+            assertThat(event.at("/delays/roundTripPoll/cpuNs").asLong()).isPositive();
         }
+        assertThat(events).anyMatch(event -> event.get("reports").asInt() > 0);
         assertThat(events.subList(5, 7))
                 .allMatch(event -> event.get("elections").asInt() > 0);
         assertThat(report.at("/total/prefetching/waited").asInt())

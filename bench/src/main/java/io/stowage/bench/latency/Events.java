@@ -7,6 +7,7 @@ import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.SnapshotThread;
 import io.stowage.bench.output.Numbers;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.EmRow;
 import io.stowage.codecs.Role;
 import io.stowage.server.cluster.MemberEndpoints;
 import java.io.PrintStream;
@@ -43,6 +44,7 @@ final class Events {
     private final BlockingOperator operator;
     private final List<WatchedTable> tables;
     private final List<LoadThread> loads;
+    private final Supplier<LatencyReport.Delays> delays;
     private final long minimumNs;
     private final PrintStream progress;
     private final List<Period> periods = new ArrayList<>();
@@ -50,21 +52,35 @@ final class Events {
 
     /**
      * The measurement interval from one triggered event to the next, with the evidence that the event happened and the
-     * number of elections in it.
+     * number of elections and space reports in it.
      */
-    record Period(String name, String evidence, long elections, long fromNs, long toNs) {}
+    record Period(
+            String name,
+            String evidence,
+            long elections,
+            long reports,
+            long fromNs,
+            long toNs,
+            LatencyReport.Delays delays) {}
 
+    /**
+     * Prepares the events.
+     *
+     * @param delays returns the longest delays since its previous call.
+     */
     Events(
             final BenchedCluster cluster,
             final BlockingOperator operator,
             final List<WatchedTable> tables,
             final List<LoadThread> loads,
+            final Supplier<LatencyReport.Delays> delays,
             final int minimumSeconds,
             final PrintStream progress) {
         this.cluster = cluster;
         this.operator = operator;
         this.tables = tables;
         this.loads = loads;
+        this.delays = delays;
         this.minimumNs = TimeUnit.SECONDS.toNanos(minimumSeconds);
         this.progress = progress;
     }
@@ -80,6 +96,7 @@ final class Events {
         awaitAllocations(System.nanoTime());
         begunNs = System.nanoTime();
         begunNs = finishPeriod();
+        final LatencyReport.Delays _ = delays.get();
         run("no event", () -> "");
         run("scrapes", this::scrape);
         run("rebuild", this::rebuild);
@@ -94,9 +111,12 @@ final class Events {
     private void run(final String name, final Supplier<String> event) {
         progress.println("bench: " + name);
         final long termBefore = term();
+        final long versionsBefore = reportedVersions();
         final String evidence = event.get();
         final long endNs = finishPeriod();
-        periods.add(new Period(name, evidence, term() - termBefore, begunNs, endNs));
+        final LatencyReport.Delays longest = delays.get();
+        periods.add(new Period(
+                name, evidence, term() - termBefore, reportedVersions() - versionsBefore, begunNs, endNs, longest));
         begunNs = endNs;
     }
 
@@ -234,6 +254,11 @@ final class Events {
 
     private LongStream snapshots() {
         return cluster.counters(AeronCounters.CLUSTER_SNAPSHOT_COUNTER_TYPE_ID);
+    }
+
+    /** Each space report raises its keeper's version by one. */
+    private long reportedVersions() {
+        return operator.ems().stream().mapToLong(EmRow::lastVersion).sum();
     }
 
     private long term() {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.agrona.IoUtil;
 
 /**
@@ -76,12 +77,15 @@ public final class LatencyBenchmark {
         try (BlockingOperator operator =
                 BlockingOperator.connect(clients.session(cluster, Role.OPERATOR, 0), OPERATOR_TIMEOUT_NS)) {
             prepare(operator);
-            try (LoadThread prefetching = keeper(PREFETCHING_EM, tables.getFirst());
+            try (CollectorPauses pauses = new CollectorPauses();
+                    LoadThread prefetching = keeper(PREFETCHING_EM, tables.getFirst());
                     LoadThread roundTrip = keeper(ROUND_TRIP_EM, tables.getLast());
                     LoadThread baseline = LoadThread.ofBaseline(options.rate())) {
                 final List<LoadThread> loads = List.of(prefetching, roundTrip, baseline);
+                final Supplier<LatencyReport.Delays> delays = () -> new LatencyReport.Delays(
+                        prefetching.takeLongestPoll(), roundTrip.takeLongestPoll(), pauses.takeLongestNs());
                 final List<Events.Period> periods =
-                        new Events(cluster, operator, tables, loads, options.eventSeconds(), progress).run();
+                        new Events(cluster, operator, tables, loads, delays, options.eventSeconds(), progress).run();
                 return LatencyReport.of(
                         options, periods, prefetching.stop(), roundTrip.stop(), baseline.stop(), machine);
             }

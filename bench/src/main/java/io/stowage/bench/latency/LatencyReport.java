@@ -30,6 +30,8 @@ public record LatencyReport(
 
     private static final double NS_PER_SECOND = 1e9;
     private static final long PEAK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final double POLL_TARGET_MS = 5;
+    private static final double P999_TARGET_RATIO = 3;
     private static final String MS = "%,.3f";
 
     /**
@@ -48,13 +50,36 @@ public record LatencyReport(
     public record Comparison(Figures prefetching, Figures roundTrip, Figures baseline) {}
 
     /**
+     * A keeper's longest {@code poll()} in a period. The two figures may be from different polls.
+     *
+     * @param cpuNs in CPU time of the thread, which is the keeper's own work.
+     * @param wallNs in wall time, which includes the waits for a core and for the garbage collector.
+     */
+    public record LongestPoll(long cpuNs, long wallNs) {}
+
+    /**
+     * What delayed the allocations in a period, besides the server.
+     *
+     * @param longestCollectorPauseNs the longest garbage collection in the keepers' process.
+     */
+    public record Delays(LongestPoll prefetchingPoll, LongestPoll roundTripPoll, long longestCollectorPauseNs) {}
+
+    /**
      * The period from one event to the next.
      *
      * @param evidence  what showed that the event took place.
      * @param elections leadership terms that began in the period.
+     * @param reports   space reports that the keepers began in the period, up to the last that was accepted.
      */
     public record Event(
-            String name, String evidence, long elections, double fromSecond, double toSecond, Comparison latency) {}
+            String name,
+            String evidence,
+            long elections,
+            long reports,
+            double fromSecond,
+            double toSecond,
+            Comparison latency,
+            Delays delays) {}
 
     /** The longest latencies in one interval of the timeline. */
     public record Peak(double second, long prefetchingNs, long roundTripNs, long baselineNs) {}
@@ -89,13 +114,22 @@ public record LatencyReport(
                                 period.name(),
                                 period.evidence(),
                                 period.elections(),
+                                period.reports(),
                                 (period.fromNs() - startNs) / NS_PER_SECOND,
                                 (period.toNs() - startNs) / NS_PER_SECOND,
-                                between.apply(period.fromNs(), period.toNs())))
+                                between.apply(period.fromNs(), period.toNs()),
+                                period.delays()))
                         .toList(),
                 timeline,
                 Machine.now().loadAverage(),
                 machine);
+    }
+
+    private long longestPollCpuNs() {
+        return events.stream()
+                .mapToLong(event -> Math.max(event.delays.prefetchingPoll.cpuNs, event.delays.roundTripPoll.cpuNs))
+                .max()
+                .orElseThrow();
     }
 
     @Override
@@ -122,11 +156,27 @@ public record LatencyReport(
                 .column("without: waited", "%,d", event -> event.latency.roundTrip.waited)
                 .column("max ms", MS, event -> event.latency.roundTrip.maxNs / NS_PER_MS)
                 .column("baseline: max ms", MS, event -> event.latency.baseline.maxNs / NS_PER_MS);
+        out.table(events)
+                .column("longest poll, ms", Event::name)
+                .column("reports", Event::reports)
+                .column("with: CPU", MS, event -> event.delays.prefetchingPoll.cpuNs / NS_PER_MS)
+                .column("wall", MS, event -> event.delays.prefetchingPoll.wallNs / NS_PER_MS)
+                .column("without: CPU", MS, event -> event.delays.roundTripPoll.cpuNs / NS_PER_MS)
+                .column("wall", MS, event -> event.delays.roundTripPoll.wallNs / NS_PER_MS)
+                .column("longest collector pause", "%,.0f", event -> event.delays.longestCollectorPauseNs / NS_PER_MS);
         out.atMost("allocations that waited despite prefetching", 0, total.prefetching.waited, "");
+        out.atMost("longest poll in CPU time", POLL_TARGET_MS, longestPollCpuNs() / NS_PER_MS, "ms");
+        out.atMost(
+                "p99.9 with prefetching / the baseline's",
+                P999_TARGET_RATIO,
+                (double) total.prefetching.p999Ns / total.baseline.p999Ns,
+                "");
         events.stream()
                 .filter(event -> !event.evidence.isEmpty())
                 .forEach(event -> out.note(event.name + ": " + event.evidence));
         out.note("Latency counts from when an allocation was due. The baseline keeps the schedule and does nothing.");
+        out.note(
+                "A poll's CPU time is the keeper's own work. The rest of its wall time is spent waiting, as for a core.");
         out.value("allocations per keeper", "%,d/s", rate);
         out.value("chunks", "%,d", chunks);
         out.value("election timeout of the three members", "%,d ms", electionTimeoutMs);

@@ -6,6 +6,7 @@ import io.stowage.bench.harness.BenchException;
 import io.stowage.client.SessionContext;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentKind;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -28,6 +29,8 @@ final class LoadThread implements AutoCloseable {
     private static final ExtentKind KIND = ExtentKind.replicas(BenchFleet.THICK, 1 << 20, Grants.REPLICAS);
 
     private final CompletableFuture<Schedule> result = new CompletableFuture<>();
+    private final PollMeter polls =
+            new PollMeter(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime, System::nanoTime);
     private volatile boolean isStopped;
     private volatile boolean isRunning;
     private volatile long completeUntilNs;
@@ -70,7 +73,7 @@ final class LoadThread implements AutoCloseable {
             while (work < CALLS_PER_POLL && schedule.poll() > 0) {
                 work++;
             }
-            work += poll.getAsInt();
+            work += polls.time(poll);
             completeUntilNs = schedule.completeUntilNs();
             isRunning = true;
             if (work == 0) {
@@ -87,6 +90,11 @@ final class LoadThread implements AutoCloseable {
      */
     boolean hasCompleted(final long timeNs) {
         return isRunning && completeUntilNs - timeNs >= 0;
+    }
+
+    /** Returns the longest poll since the previous call. */
+    LatencyReport.LongestPoll takeLongestPoll() {
+        return polls.take();
     }
 
     /** Throws if the thread has failed. */
