@@ -26,6 +26,10 @@ public final class ChunkListing {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** One poll passes a whole page to the listeners. */
+    private static final int PAGE_SIZE = 128;
+
     private static final long NONE = 0;
 
     /**
@@ -152,7 +156,7 @@ public final class ChunkListing {
         if (awaited != NONE && sinceNs < TIMEOUT_NS) {
             return 0;
         }
-        awaited = Math.max(NONE, queries.chunks(out, after));
+        awaited = Math.max(NONE, queries.chunks(out, after, PAGE_SIZE));
         requestedAtNs = nowNs;
         return awaited == NONE ? 0 : 1;
     }

@@ -282,6 +282,11 @@ public final class ExtentIndex {
         return ordinals.get(chunkId);
     }
 
+    /** Returns a chunk's ordinal, or -1 if it has none. */
+    int findOrdinal(final int chunkId) {
+        return ordinals.get(chunkId);
+    }
+
     int ordinals() {
         return chunkIds.size();
     }

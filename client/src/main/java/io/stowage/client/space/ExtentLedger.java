@@ -1,7 +1,9 @@
 package io.stowage.client.space;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * An extent manager's segment and byte totals for each chunk and space class, from which its space reports are built.
@@ -36,6 +38,12 @@ public final class ExtentLedger {
     private final RowSum sum = new RowSum();
 
     private final ArrayDeque<SpaceRows> spare = new ArrayDeque<>();
+    /** The changes of versions that the base covers, but which are not merged into it yet. Oldest first. */
+    private final List<SpaceRows> unmerged = new ArrayList<>();
+
+    /** The number of slots of the first such table that are merged. */
+    private int mergedSlots;
+
     private SpaceRows[] changes = new SpaceRows[4];
     private long[] versions = new long[4];
     private int openCount;
@@ -355,21 +363,45 @@ public final class ExtentLedger {
      * @param version the new base version; at most the current version.
      */
     public void fold(final long version) {
+        beginFold(version);
+        merge(Integer.MAX_VALUE);
+    }
+
+    /**
+     * Makes the base cover all versions below the given one at once. Its rows are complete only after {@link #merge}
+     * has returned true. All totals and checks include what is not merged yet.
+     */
+    void beginFold(final long version) {
         if (version < baseVersion || version > version()) {
             throw new IllegalArgumentException("cannot fold to version " + version + ": the base covers those below "
                     + baseVersion + " and the current one is " + version());
         }
         int folded = 0;
         while (versions[folded] < version) {
-            final SpaceRows rows = changes[folded++];
-            base.addAll(rows);
-            rows.clear();
-            spare.add(rows);
+            unmerged.add(changes[folded++]);
         }
         openCount -= folded;
         System.arraycopy(changes, folded, changes, 0, openCount);
         System.arraycopy(versions, folded, versions, 0, openCount);
         baseVersion = version;
+    }
+
+    /** Merges up to {@code maxSlots} slots of the folded versions into the base. Returns true if none is left. */
+    boolean merge(final int maxSlots) {
+        int left = maxSlots;
+        while (left > 0 && !unmerged.isEmpty()) {
+            final SpaceRows rows = unmerged.getFirst();
+            final int slots = rows.used() == 0 ? 0 : Math.min(left, rows.capacity() - mergedSlots);
+            base.takeRows(rows, mergedSlots, mergedSlots + slots);
+            mergedSlots += slots;
+            left -= slots;
+            if (rows.used() == 0 || mergedSlots == rows.capacity()) {
+                mergedSlots = 0;
+                rows.clear();
+                spare.add(unmerged.removeFirst());
+            }
+        }
+        return unmerged.isEmpty();
     }
 
     /**
@@ -415,6 +447,7 @@ public final class ExtentLedger {
      * @param consumer receives each non-zero row.
      */
     public void forEach(final RowConsumer consumer) {
+        merge(Integer.MAX_VALUE);
         final SpaceRows all = new SpaceRows(base.used());
         all.addAll(base);
         all.addAll(late);
@@ -432,6 +465,7 @@ public final class ExtentLedger {
      * @param consumer receives each non-zero row.
      */
     public void forEachReported(final RowConsumer consumer) {
+        merge(Integer.MAX_VALUE);
         forEachRow(base, consumer);
     }
 
@@ -502,7 +536,7 @@ public final class ExtentLedger {
             final long rxBytes) {
         requireKey(chunk, spaceClass);
         final long key = SpaceRows.key(chunk, spaceClass);
-        sum.clear().add(base, key).add(late, key);
+        sumCovered(key);
         if (isCovered(version)) {
             sum.requireLeft(key, baseVersion, segments, bytes, rxSegments, rxBytes);
         }
@@ -516,11 +550,19 @@ public final class ExtentLedger {
 
     private RowSum sumOf(final int chunk, final int spaceClass) {
         final long key = SpaceRows.key(chunk, spaceClass);
-        sum.clear().add(base, key).add(late, key);
+        sumCovered(key);
         for (int i = 0; i < openCount; i++) {
             sum.add(changes[i], key);
         }
         return sum;
+    }
+
+    /** Sets {@link #sum} to the totals of all versions that the base covers. */
+    private void sumCovered(final long key) {
+        sum.clear().add(base, key).add(late, key);
+        for (int i = 0; i < unmerged.size(); i++) {
+            sum.add(unmerged.get(i), key);
+        }
     }
 
     static void requireCount(final long count) {

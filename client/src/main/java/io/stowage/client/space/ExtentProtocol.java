@@ -708,7 +708,7 @@ public final class ExtentProtocol {
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long queryChunks(final int after) {
-        return queries.chunks(connector.state() == ExtentState.READY ? sink : null, after);
+        return queries.chunks(connector.state() == ExtentState.READY ? sink : null, after, 0);
     }
 
     /**

@@ -4,13 +4,12 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.SurvivalRule;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.Long2LongHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of the failure domains and states of all chunks, against which the extents' spread is
@@ -45,7 +44,7 @@ final class FleetView {
     private final int[] flags;
     private final int[] domains;
     private final int[] openSubdomains;
-    private final int checks;
+    private int checks;
 
     /** By tier, then by pool and node: the ordinal of a chunk there that takes segments. */
     private final Long2LongHashMap[] openChunks = {new Long2LongHashMap(NO_CHUNK), new Long2LongHashMap(NO_CHUNK)};
@@ -56,61 +55,113 @@ final class FleetView {
     /** By pool, for those with a survival rule. */
     private final Int2ObjectHashMap<RuleDomains> rules = new Int2ObjectHashMap<>();
 
-    FleetView(
-            final Collection<ChunkLocation> chunks,
-            final ExtentIndex index,
-            final IntPredicate isVerified,
-            final long safetyVersion,
-            final long topologyVersion) {
+    /** Creates the arrays, which only a {@link Builder} fills. */
+    private FleetView(final int ordinals, final long safetyVersion, final long topologyVersion) {
         this.safetyVersion = safetyVersion;
         this.topologyVersion = topologyVersion;
-        chunks.forEach(chunk -> index.ordinal(chunk.id()));
-        flags = new int[index.ordinals()];
-        domains = new int[flags.length * STRIDE];
-        openSubdomains = new int[flags.length * STRIDE * TIERS];
-        int allChecks = 0;
-        for (final ChunkLocation chunk : chunks) {
-            final int ordinal = index.ordinal(chunk.id());
-            flags[ordinal] = (chunk.isReachable() ? REACHABLE : 0)
+        flags = new int[ordinals];
+        domains = new int[ordinals * STRIDE];
+        openSubdomains = new int[ordinals * STRIDE * TIERS];
+    }
+
+    /** Builds a view in slices, from the chunks as they were when it was created. */
+    static final class Builder {
+        /** The number of chunks that one step visits. Each is visited twice. */
+        static final int SLICE = 256;
+
+        private final @Nullable ChunkLocation[] chunks;
+        private final IntPredicate isVerified;
+        private final FleetView view;
+
+        /** By tier and level, then by pool and domain: the number of its open subdomains. */
+        private final Long2LongCounterMap[][] open = new Long2LongCounterMap[TIERS][STRIDE];
+
+        private int added;
+        private int finished;
+
+        /**
+         * Starts a view.
+         *
+         * @param chunks the chunks by ordinal, with null for those that are not listed. The array must not change.
+         * @param isVerified is asked when a chunk's turn comes, so its answers are at least as recent as the chunks.
+         */
+        Builder(
+                final @Nullable ChunkLocation[] chunks,
+                final IntPredicate isVerified,
+                final long safetyVersion,
+                final long topologyVersion) {
+            this.chunks = chunks;
+            this.isVerified = isVerified;
+            view = new FleetView(chunks.length, safetyVersion, topologyVersion);
+            for (final Long2LongCounterMap[] levels : open) {
+                Arrays.setAll(levels, ignored -> new Long2LongCounterMap(0));
+            }
+        }
+
+        long safetyVersion() {
+            return view.safetyVersion;
+        }
+
+        /** Visits the next slice of the chunks. Returns the view once it is complete, and null before. */
+        @Nullable
+        FleetView step() {
+            for (int visits = 0; visits < SLICE && finished < chunks.length; visits++) {
+                if (added < chunks.length) {
+                    add(added++);
+                } else {
+                    finish(finished++);
+                }
+            }
+            return finished == chunks.length ? view : null;
+        }
+
+        private void add(final int ordinal) {
+            final ChunkLocation chunk = chunks[ordinal];
+            if (chunk == null) {
+                return;
+            }
+            view.flags[ordinal] = (chunk.isReachable() ? REACHABLE : 0)
                     | (chunk.isolation() == Isolation.MAINTENANCE ? IN_MAINTENANCE : 0)
                     | (isVerified.test(chunk.id()) ? VERIFIED : 0)
                     | (chunk.adminState() == AdminState.IN_USE ? 0 : LEAVING)
                     | (chunk.stopping() << STOPPING_SHIFT);
             for (int level = CHUNK; level <= POOL; level++) {
-                domains[ordinal * STRIDE + level] = chunk.domain(level);
+                view.domains[ordinal * STRIDE + level] = chunk.domain(level);
             }
-            allChecks |= chunk.stopping();
+            view.checks |= chunk.stopping();
+            for (int tier = 0; tier < TIERS; tier++) {
+                if (chunk.takesSegments(tier)) {
+                    addOpen(ordinal, chunk, tier);
+                }
+            }
+            if (chunk.rule() != SurvivalRule.NONE) {
+                // The pages of a listing can differ in a pool's rule. It has then changed, and another listing follows.
+                view.rules
+                        .computeIfAbsent(chunk.pool(), ignored -> new RuleDomains(chunk.rule()))
+                        .add(chunk);
+            }
         }
-        checks = allChecks;
-        for (int tier = 0; tier < TIERS; tier++) {
-            countOpenSubdomains(chunks, index, tier);
-        }
-        // The pages of a listing can differ in a pool's rule. It has then changed, and another listing follows.
-        chunks.stream()
-                .filter(chunk -> chunk.rule() != SurvivalRule.NONE)
-                .collect(Collectors.groupingBy(ChunkLocation::pool))
-                .forEach((pool, members) ->
-                        rules.put((int) pool, RuleDomains.of(members.getFirst().rule(), members)));
-    }
 
-    private void countOpenSubdomains(final Collection<ChunkLocation> chunks, final ExtentIndex index, final int tier) {
-        final Long2LongCounterMap[] open = new Long2LongCounterMap[STRIDE];
-        Arrays.setAll(open, ignored -> new Long2LongCounterMap(0));
-        for (final ChunkLocation chunk : chunks) {
-            if (chunk.takesSegments(tier)
-                    && openChunks[tier].put(key(chunk, NODE), index.ordinal(chunk.id())) == NO_CHUNK) {
-                openNodes[tier].incrementAndGet(key(chunk, ZONE));
+        private void addOpen(final int ordinal, final ChunkLocation chunk, final int tier) {
+            if (view.openChunks[tier].put(key(chunk, NODE), ordinal) == NO_CHUNK) {
+                view.openNodes[tier].incrementAndGet(key(chunk, ZONE));
             }
+            view.openSubdomains[(ordinal * TIERS + tier) * STRIDE + CHUNK] = 1;
             // A domain's first open subdomain makes it open, so it then counts towards its parent.
-            boolean isNew = chunk.takesSegments(tier);
-            for (int level = CHUNK; level <= POOL && isNew; level++) {
-                isNew = open[level].incrementAndGet(key(chunk, level)) == 1;
+            boolean isNew = true;
+            for (int level = NODE; level <= POOL && isNew; level++) {
+                isNew = open[tier][level].incrementAndGet(key(chunk, level)) == 1;
             }
         }
-        for (final ChunkLocation chunk : chunks) {
-            for (int level = CHUNK; level <= POOL; level++) {
-                openSubdomains[(index.ordinal(chunk.id()) * TIERS + tier) * STRIDE + level] =
-                        (int) open[level].get(key(chunk, level));
+
+        /** Copies the counts of a chunk's domains, which are known once all chunks are added. */
+        private void finish(final int ordinal) {
+            final ChunkLocation chunk = chunks[ordinal];
+            for (int tier = 0; chunk != null && tier < TIERS; tier++) {
+                for (int level = NODE; level <= POOL; level++) {
+                    view.openSubdomains[(ordinal * TIERS + tier) * STRIDE + level] =
+                            (int) open[tier][level].get(key(chunk, level));
+                }
             }
         }
     }

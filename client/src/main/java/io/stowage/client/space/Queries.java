@@ -47,14 +47,14 @@ final class Queries {
         return send(out, query.encodedLength(), correlationId);
     }
 
-    long chunks(final @Nullable FrameSink out, final int after) {
+    long chunks(final @Nullable FrameSink out, final int after, final int pageSize) {
         if (out == null) {
             return OfferCode.NOT_CONNECTED;
         }
         final long correlationId = identity.nextCorrelationId();
         Blank.message(chunksQuery, buffer, messageHeader);
         identity.writeTo(chunksQuery.header(), correlationId);
-        return send(out, chunksQuery.after(after).encodedLength(), correlationId);
+        return send(out, chunksQuery.after(after).pageSize(pageSize).encodedLength(), correlationId);
     }
 
     long pools(final FrameSink out, final int after) {

@@ -1,7 +1,6 @@
 package io.stowage.client.space;
 
 import io.stowage.codecs.SurvivalRule;
-import java.util.Collection;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.IntHashSet;
@@ -20,32 +19,25 @@ final class RuleDomains {
     /** By tier, then by open domain: the number of its open nodes. */
     private final Int2IntCounterMap[] openNodes = {new Int2IntCounterMap(0), new Int2IntCounterMap(0)};
 
+    private final IntHashSet countedDomains = new IntHashSet();
+    private final IntHashSet[] countedNodes = {new IntHashSet(), new IntHashSet()};
+
     private int openHash;
 
-    private RuleDomains(final SurvivalRule rule) {
+    /** Creates the domains of a pool whose chunks have yet to be {@link #add added}. */
+    RuleDomains(final SurvivalRule rule) {
         this.rule = rule;
     }
 
-    /** Finds the domains of a pool from all of its chunks. */
-    static RuleDomains of(final SurvivalRule rule, final Collection<ChunkLocation> chunks) {
-        final RuleDomains domains = new RuleDomains(rule);
-        final IntHashSet counted = new IntHashSet();
-        for (final ChunkLocation chunk : chunks) {
-            if (counted.add(chunk.domain(domains.level()))) {
-                domains.domainsByZone.incrementAndGet(chunk.zone());
-            }
+    void add(final ChunkLocation chunk) {
+        final int domain = chunk.domain(level());
+        if (countedDomains.add(domain)) {
+            domainsByZone.incrementAndGet(chunk.zone());
         }
-        for (int tier = 0; tier < domains.openNodes.length; tier++) {
-            domains.countOpenNodes(chunks, tier);
-        }
-        return domains;
-    }
-
-    private void countOpenNodes(final Collection<ChunkLocation> chunks, final int tier) {
-        final IntHashSet nodes = new IntHashSet();
-        for (final ChunkLocation chunk : chunks) {
-            final int domain = chunk.domain(level());
-            if (chunk.takesSegments(tier) && nodes.add(chunk.node()) && openNodes[tier].incrementAndGet(domain) == 1) {
+        for (int tier = 0; tier < openNodes.length; tier++) {
+            if (chunk.takesSegments(tier)
+                    && countedNodes[tier].add(chunk.node())
+                    && openNodes[tier].incrementAndGet(domain) == 1) {
                 openHash += Hashing.hash(Hashing.compoundKey(2 * level() + tier, domain));
             }
         }

@@ -11,9 +11,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.codecs.wire.SpaceRowsWriter;
-import java.util.Arrays;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.collections.Hashing;
 
 /**
  * Sends full space reports, one at a time. It (1) raises the space version to {@code x}; (2) waits until all requests
@@ -32,6 +30,9 @@ final class SpaceReport {
     /** Bounds the unanswered rows. A whole report could wait in socket buffers until it timed out, and so could each retry. */
     private static final int WINDOW_ROWS = 4_096;
 
+    /** The slots of a ledger table that one poll merges or orders. */
+    private static final int SLOTS_PER_POLL = 2_048;
+
     private static final int MAX_TIMEOUTS = 24;
 
     private final ExtentSettings settings;
@@ -45,6 +46,7 @@ final class SpaceReport {
     private final ReportSpaceBeginEncoder begin = new ReportSpaceBeginEncoder();
     private final SpaceRowsWriter rows = new SpaceRowsWriter();
     private final ReportSpaceEndEncoder end = new ReportSpaceEndEncoder();
+    private final RowOrder order = new RowOrder();
 
     private ReportState state = ReportState.IDLE;
     private boolean wanted;
@@ -56,10 +58,9 @@ final class SpaceReport {
     private long effects;
     private long effectsAtRaise = -1;
 
-    /** A large report's rows as chunk ID and slot, sorted so that the server reads its tables sequentially. */
-    private long[] sorted = {};
+    /** The number of the base's slots whose rows are in {@link #order}; 0 in a small report, which needs no order. */
+    private int orderedSlots;
 
-    private int sortedCount;
     private int cursor;
     private int unanswered;
     private int rowCount;
@@ -161,7 +162,7 @@ final class SpaceReport {
         return switch (state) {
             case IDLE -> raiseIfDue(nowNs);
             case WAITING -> foldIfEnded();
-            case BEGIN -> sendBegin(sink);
+            case BEGIN -> prepareRows() ? sendBegin(sink) : 1;
             case ROWS -> sendRows(sink, nowNs);
             case END -> sendEnd(sink, nowNs);
             case AWAIT_REPLY -> failIfLate(nowNs);
@@ -218,10 +219,10 @@ final class SpaceReport {
         if (requests.anyBelow(version) || !deltas.isSent()) {
             return 0;
         }
-        ledger.fold(version);
+        ledger.beginFold(version);
         ledger.freeze();
         deltas.onFolded();
-        sortIfLarge(ledger.base());
+        orderedSlots = 0;
         cursor = 0;
         rowCount = 0;
         checksum = 0;
@@ -229,17 +230,29 @@ final class SpaceReport {
         return 1;
     }
 
-    private void sortIfLarge(final SpaceRows base) {
-        sortedCount = 0;
-        if (base.used() > WINDOW_ROWS) {
-            sorted = sorted.length < base.used() ? new long[base.capacity()] : sorted;
-            for (int slot = 0; slot < base.capacity(); slot++) {
-                if (base.keyAt(slot) != 0) {
-                    sorted[sortedCount++] = Hashing.compoundKey(SpaceRows.chunk(base.keyAt(slot)), slot);
-                }
-            }
-            Arrays.sort(sorted, 0, sortedCount);
+    /**
+     * Merges or orders the next slice of the report's rows, and returns true once they can be sent. The base is frozen,
+     * so the report holds the totals at the time of the fold however many polls this takes.
+     */
+    private boolean prepareRows() {
+        if (!ledger.merge(SLOTS_PER_POLL)) {
+            return false;
         }
+        final SpaceRows base = ledger.base();
+        if (base.used() <= WINDOW_ROWS || orderedSlots == base.capacity()) {
+            return true;
+        }
+        if (orderedSlots == 0) {
+            order.reset(base.capacity());
+        }
+        for (final int last = Math.min(base.capacity(), orderedSlots + SLOTS_PER_POLL);
+                orderedSlots < last;
+                orderedSlots++) {
+            if (base.keyAt(orderedSlots) != 0) {
+                order.add(SpaceRows.chunk(base.keyAt(orderedSlots)), orderedSlots);
+            }
+        }
+        return false;
     }
 
     private int sendBegin(final FrameSink sink) {
@@ -266,12 +279,12 @@ final class SpaceReport {
         }
         final long correlationId = identity.nextCorrelationId();
         identity.writeTo(rows.wrap(buffer, false, version), correlationId);
-        final int last = sortedCount > 0 ? sortedCount : base.capacity();
+        final int last = orderedSlots > 0 ? order.size() : base.capacity();
         int next = cursor;
         int count = 0;
         long sum = 0;
         while (next < last && count < limit) {
-            final int slot = sortedCount > 0 ? (int) sorted[next] : next;
+            final int slot = orderedSlots > 0 ? order.slotAt(next) : next;
             final long key = base.keyAt(slot);
             if (key != 0 && !base.isZeroAt(slot)) {
                 sum += rows.row(

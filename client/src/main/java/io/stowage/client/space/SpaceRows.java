@@ -99,14 +99,32 @@ final class SpaceRows {
 
     /** Adds every row of another table to this one. */
     void addAll(final SpaceRows other) {
-        // Rows arrive in hash order, so they would all collide at the start of a table that is too small.
-        while (other.used * 3L > capacity * 2L) {
-            grow();
-        }
+        growFor(other);
         for (int slot = 0; slot < other.capacity; slot++) {
             if (other.keyAt(slot) != 0) {
                 addRow(other.rows, slot * LENGTH);
             }
+        }
+    }
+
+    /**
+     * Moves the amounts in a range of another table's slots to this one. The keys stay there, so that the other table
+     * can still be searched, and the sum of both is unchanged.
+     */
+    void takeRows(final SpaceRows other, final int fromSlot, final int toSlot) {
+        growFor(other);
+        for (int slot = fromSlot; slot < toSlot; slot++) {
+            if (other.keyAt(slot) != 0) {
+                addRow(other.rows, slot * LENGTH);
+                other.rows.setMemory(slot * LENGTH + SEGMENTS_OFFSET, LENGTH - SEGMENTS_OFFSET, (byte) 0);
+            }
+        }
+    }
+
+    /** Rows arrive in hash order, so they would all collide at the start of a table that is too small. */
+    private void growFor(final SpaceRows other) {
+        while (other.used * 3L > capacity * 2L) {
+            grow();
         }
     }
 

@@ -12,8 +12,8 @@ import java.util.List;
  * they stay exact during and after the scan.
  */
 final class SpreadCensus {
-    /** The work budget of one scan step, in pairs of segments: 8,192 extents with three segments each. */
-    static final int SLICE = 8_192 * 9;
+    /** The work budget of one scan step, in pairs of segments: 1,024 extents with three segments each. */
+    static final int SLICE = 1_024 * 9;
 
     static final int CHECKS = 8;
 

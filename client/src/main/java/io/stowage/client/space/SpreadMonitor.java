@@ -2,9 +2,9 @@ package io.stowage.client.space;
 
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +20,17 @@ final class SpreadMonitor implements ChunkListing.Listener {
      */
     private static final long VERIFICATION_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final int VERIFICATIONS_PER_POLL = 1_024;
+
     private final ExtentIndex index;
     private final IntPredicate isVerified;
     private final ChunkListing listing;
-    private final Int2ObjectHashMap<ChunkLocation> chunks = new Int2ObjectHashMap<>();
     private final ChunkFills fills = new ChunkFills();
+
+    /** The listed chunks, by their ordinal in the index. An array is copied for a view much faster than a map. */
+    private @Nullable ChunkLocation[] chunks = {};
+
+    private int chunkCount;
 
     /**
      * The server's counter of changes that affect fault tolerance, as of this session's last complete chunk listing; 0
@@ -35,6 +41,7 @@ final class SpreadMonitor implements ChunkListing.Listener {
     private long topologyVersion;
     private boolean isOutdated;
     private @Nullable SpreadCensus complete;
+    private FleetView.@Nullable Builder building;
     private @Nullable SpreadCensus scanning;
 
     /**
@@ -42,6 +49,9 @@ final class SpreadMonitor implements ChunkListing.Listener {
      * while the chunks keep changing.
      */
     private boolean wasRestarted;
+
+    /** The number of chunks that the current test of their verification has passed. */
+    private int verifiedOrdinals;
 
     private long verifiedAtNs;
     private long revision;
@@ -71,21 +81,36 @@ final class SpreadMonitor implements ChunkListing.Listener {
 
     @Override
     public void onListed(final IntHashSet ids) {
-        isOutdated |= chunks.keySet().removeIfInt(id -> !ids.contains(id)) || safetyVersion != listing.safetyVersion();
+        // Every listed chunk is in the array, so equal counts mean that none was removed.
+        for (int ordinal = 0; ordinal < chunks.length && chunkCount != ids.size(); ordinal++) {
+            final ChunkLocation chunk = chunks[ordinal];
+            if (chunk != null && !ids.contains(chunk.id())) {
+                chunks[ordinal] = null;
+                chunkCount--;
+                isOutdated = true;
+            }
+        }
+        isOutdated |= safetyVersion != listing.safetyVersion();
         safetyVersion = listing.safetyVersion();
         topologyVersion = listing.topologyVersion();
     }
 
     @Override
     public void onStateChanged(final ChunkStateChangedDecoder event) {
-        final ChunkLocation known = chunks.get((int) event.chunk());
+        final ChunkLocation known = chunk((int) event.chunk());
         if (known != null) {
             put(known.with(event));
         }
     }
 
     private void put(final ChunkLocation chunk) {
-        isOutdated |= !chunk.equals(chunks.put(chunk.id(), chunk));
+        final int ordinal = index.ordinal(chunk.id());
+        if (ordinal >= chunks.length) {
+            chunks = Arrays.copyOf(chunks, 2 * ordinal + 1);
+        }
+        chunkCount += chunks[ordinal] == null ? 1 : 0;
+        isOutdated |= !chunk.equals(chunks[ordinal]);
+        chunks[ordinal] = chunk;
     }
 
     /**
@@ -95,6 +120,7 @@ final class SpreadMonitor implements ChunkListing.Listener {
     void onDisconnected() {
         safetyVersion = 0;
         complete = null;
+        building = null;
         scanning = null;
     }
 
@@ -102,21 +128,26 @@ final class SpreadMonitor implements ChunkListing.Listener {
         if (safetyVersion == 0) {
             return 0;
         }
-        if (scanning == null
-                && complete != null
-                && complete.view().checks() != 0
-                && Math.abs(nowNs - verifiedAtNs) >= VERIFICATION_CHECK_INTERVAL_NS) {
-            verifiedAtNs = nowNs;
-            isOutdated |= complete.lacksExample() || hasVerificationChanged(complete.view());
-        }
-        if (isOutdated && (scanning == null || (!wasRestarted && scanning.view().safetyVersion() != safetyVersion))) {
+        final int work = building == null && scanning == null ? checkVerification(nowNs) : 0;
+        final long startedVersion = startedVersion();
+        if (isOutdated && (startedVersion == 0 || (!wasRestarted && startedVersion != safetyVersion))) {
             isOutdated = false;
-            wasRestarted = scanning != null;
-            scanning = new SpreadCensus(
-                    index, new FleetView(chunks.values(), index, isVerified, safetyVersion, topologyVersion));
+            wasRestarted = startedVersion != 0;
+            scanning = null;
+            verifiedOrdinals = 0;
+            building = new FleetView.Builder(
+                    Arrays.copyOf(chunks, index.ordinals()), isVerified, safetyVersion, topologyVersion);
+        }
+        if (building != null) {
+            final FleetView view = building.step();
+            if (view == null) {
+                return 1;
+            }
+            building = null;
+            scanning = new SpreadCensus(index, view);
         }
         if (scanning == null) {
-            return 0;
+            return work;
         }
         if (scanning.scan()) {
             complete = scanning;
@@ -126,13 +157,34 @@ final class SpreadMonitor implements ChunkListing.Listener {
         return 1;
     }
 
-    private boolean hasVerificationChanged(final FleetView view) {
-        for (int ordinal = 0; ordinal < index.ordinals(); ordinal++) {
-            if (view.isReachable(ordinal) && view.isVerified(ordinal) != isVerified.test(index.chunkId(ordinal))) {
-                return true;
-            }
+    /** Returns the safety version of the census that is being made, or 0 if there is none. */
+    private long startedVersion() {
+        if (building != null) {
+            return building.safetyVersion();
         }
-        return false;
+        return scanning == null ? 0 : scanning.view().safetyVersion();
+    }
+
+    /** Tests the next slice of the chunks for a change in their verification. Returns 1 if more slices follow. */
+    private int checkVerification(final long nowNs) {
+        if (complete == null || complete.view().checks() == 0) {
+            return 0;
+        }
+        if (verifiedOrdinals == 0) {
+            if (Math.abs(nowNs - verifiedAtNs) < VERIFICATION_CHECK_INTERVAL_NS) {
+                return 0;
+            }
+            verifiedAtNs = nowNs;
+            isOutdated |= complete.lacksExample();
+        }
+        final FleetView view = complete.view();
+        final int last = Math.min(index.ordinals(), verifiedOrdinals + VERIFICATIONS_PER_POLL);
+        for (int ordinal = verifiedOrdinals; ordinal < last && !isOutdated; ordinal++) {
+            isOutdated =
+                    view.isReachable(ordinal) && view.isVerified(ordinal) != isVerified.test(index.chunkId(ordinal));
+        }
+        verifiedOrdinals = last == index.ordinals() ? 0 : last;
+        return verifiedOrdinals == 0 ? 0 : 1;
     }
 
     /**
@@ -158,7 +210,7 @@ final class SpreadMonitor implements ChunkListing.Listener {
      */
     boolean isLocal(final long extent, final int chunkId) {
         final int offset = index.find(extent);
-        final ChunkLocation chunk = chunks.get(chunkId);
+        final ChunkLocation chunk = chunk(chunkId);
         return offset != 0
                 && chunk != null
                 && ExtentIndex.node(index.records(ExtentIndex.bucketOf(extent)), offset) == chunk.node();
@@ -170,6 +222,7 @@ final class SpreadMonitor implements ChunkListing.Listener {
 
     @Nullable
     ChunkLocation chunk(final int id) {
-        return chunks.get(id);
+        final int ordinal = index.findOrdinal(id);
+        return ordinal < 0 || ordinal >= chunks.length ? null : chunks[ordinal];
     }
 }

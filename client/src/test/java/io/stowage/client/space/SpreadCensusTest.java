@@ -89,7 +89,15 @@ class SpreadCensusTest {
     }
 
     private SpreadCensus census(final List<ChunkLocation> chunks) {
-        return new SpreadCensus(index, new FleetView(chunks, index, _ -> true, 1, 1));
+        chunks.forEach(chunk -> index.ordinal(chunk.id()));
+        final ChunkLocation[] byOrdinal = new ChunkLocation[index.ordinals()];
+        chunks.forEach(chunk -> byOrdinal[index.ordinal(chunk.id())] = chunk);
+        final FleetView.Builder builder = new FleetView.Builder(byOrdinal, _ -> true, 1, 1);
+        FleetView view = builder.step();
+        while (view == null) {
+            view = builder.step();
+        }
+        return new SpreadCensus(index, view);
     }
 
     private static int survives(

@@ -249,6 +249,15 @@ public final class ChunkMap implements ChunkListing.Listener {
 
     @Override
     public void onListed(final IntHashSet ids) {
+        // Every listed chunk is in the map, so equal sizes mean that none was removed.
+        if (chunks.size() != ids.size()) {
+            retain(ids);
+        }
+        isLoaded = true;
+        reportClosed();
+    }
+
+    private void retain(final IntHashSet ids) {
         for (final Chunk chunk : all()) {
             if (!ids.contains(chunk.id())) {
                 chunks.remove(chunk.id());
@@ -259,8 +268,6 @@ public final class ChunkMap implements ChunkListing.Listener {
                 changed.add(chunk.id());
             }
         }
-        isLoaded = true;
-        reportClosed();
     }
 
     @Override

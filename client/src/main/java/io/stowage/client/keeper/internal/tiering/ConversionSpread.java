@@ -64,7 +64,10 @@ public final class ConversionSpread implements ChunkListing.Listener {
 
     @Override
     public void onListed(final IntHashSet ids) {
-        positions.keySet().retainAll(ids);
+        // Every listed chunk has a position, so equal sizes mean that none was removed.
+        if (positions.size() != ids.size()) {
+            positions.keySet().retainAll(ids);
+        }
     }
 
     @Override
