@@ -120,6 +120,27 @@ class KeeperStockTest {
     }
 
     @Test
+    void shouldDropPlacementsOnAClosedChunkInSlicesAndHandOutNoneMeanwhile() {
+        start();
+        store.settings.maxPrefetchedExtents = 8_000;
+        store.keeper.prefetch(PLAIN, 6_000, store.nowNs());
+        store.await("the stock is full", () -> store.keeper.prefetchStatus().extents() >= 6_000);
+
+        store.server.require(store.server.isolate(store.operator, 2, true));
+        long mostDropped = 0;
+        for (int poll = 0; poll < 30; poll++) {
+            final long before = store.keeper.prefetchStatus().dropped();
+            store.runFor(100);
+            mostDropped = Math.max(mostDropped, store.keeper.prefetchStatus().dropped() - before);
+            assertThat(take(20, PLAIN)).allMatch(extent -> extent.indexOf(2) < 0);
+        }
+
+        assertThat(mostDropped).isBetween(1L, 512L);
+        assertThat(store.keeper.ledger().prefetchedBytes(2, REPLICAS.spaceClass()))
+                .isZero();
+    }
+
+    @Test
     void shouldDropPlacementsOnAFailingDisk() {
         start();
         warmUp(PLAIN);

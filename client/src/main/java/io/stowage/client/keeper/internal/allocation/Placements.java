@@ -139,21 +139,14 @@ final class Placements {
         }
     }
 
-    /** Removes the placements that use a chunk matching the predicate, and passes each to a consumer. */
-    void removeIf(final IntPredicate isAffected, final Consumer<int[]> removed) {
-        int kept = start;
-        for (int at = start; at < end; at += stride) {
-            int i = 0;
-            while (i < width && !isAffected.test(chunks[at + i])) {
-                i++;
-            }
-            if (i < width) {
-                removed.accept(Arrays.copyOfRange(chunks, at, at + width));
-            } else {
-                System.arraycopy(chunks, at, chunks, kept, stride);
-                kept += stride;
+    /** Returns whether the placement with the given sequence number uses a chunk that matches the predicate. */
+    boolean uses(final long sequence, final IntPredicate isAffected) {
+        final int at = start + (int) (sequence - head) * stride;
+        for (int i = 0; i < width; i++) {
+            if (isAffected.test(chunks[at + i])) {
+                return true;
             }
         }
-        end = kept;
+        return false;
     }
 }

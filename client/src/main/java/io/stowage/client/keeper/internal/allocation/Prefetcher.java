@@ -41,6 +41,7 @@ public final class Prefetcher {
     private static final int MAX_STOCKS = 1_024;
     private static final int MAX_REFILLS_IN_FLIGHT = 4;
     private static final int MAX_CHECKS_IN_FLIGHT = 16;
+    private static final int SWEEP_SLICE = 256;
 
     /**
      * The usual limit on the segments in one request for prefetched placements. The engine handles no other request
@@ -107,6 +108,7 @@ public final class Prefetcher {
      */
     private int nextToCheck;
 
+    private boolean isSweeping;
     private boolean isPlanDue;
     private long plannedAtNs;
     private long nowNs;
@@ -137,7 +139,7 @@ public final class Prefetcher {
         this.grants = grants;
         this.settings = settings;
         targets = new StockTargets(settings);
-        chunks.setCloseListener(this::dropUnusable);
+        chunks.setCloseListener(this::onChunkClosed);
     }
 
     boolean isEnabled() {
@@ -189,7 +191,7 @@ public final class Prefetcher {
     @Nullable
     TableChange take(final long id, final ExtentKind kind, final ExtentPolicy policy) {
         final Stock stock = find(Stock.Key.of(kind, policy));
-        if (stock == null || stock.placements.isEmpty()) {
+        if (stock == null || !stock.sweep.skipUnusable()) {
             return null;
         }
         final Extent extent = new Extent(id, kind, 0, stock.placements.first());
@@ -254,7 +256,12 @@ public final class Prefetcher {
     private @Nullable Stock findOrAdd(final Stock.Key key, final long timeNs) {
         Stock stock = find(key);
         if (stock == null && isEnabled() && stocks.size() < MAX_STOCKS) {
-            stock = new Stock(key, grants.hasListener(), timeNs);
+            stock = new Stock(
+                    key,
+                    grants.hasListener(),
+                    chunk -> !chunks.isOpen(chunk, key.kind().tier()),
+                    this::drop,
+                    timeNs);
             stocks.put(key, stock);
         }
         return stock;
@@ -296,11 +303,12 @@ public final class Prefetcher {
         isConnected = protocol.state() == ExtentState.READY;
         rejected.forEach(Runnable::run);
         rejected.clear();
+        final int swept = isSweeping ? sweep() : 0;
         if (stocks.isEmpty()
                 || !isConnected
                 || !chunks.isLoaded()
                 || (!isPlanDue && Math.abs(nowNs - plannedAtNs) < PLAN_INTERVAL_NS)) {
-            return 0;
+            return swept;
         }
         isPlanDue = false;
         plannedAtNs = nowNs;
@@ -314,7 +322,7 @@ public final class Prefetcher {
         stocks.values().removeIf(stock -> stock.wanted(nowNs) == 0 && stock.requested == 0);
         lastFound = null;
         requestReport();
-        return refill(protocol) + check(protocol, all);
+        return swept + refill(protocol) + check(protocol, all);
     }
 
     private void requestReport() {
@@ -538,19 +546,25 @@ public final class Prefetcher {
     }
 
     /**
-     * Drops the prefetched placements that use a chunk which no longer accepts new segments. This cannot wait for the
-     * server to validate them: a stop check (a request to take nodes down) is answered right afterwards, and older
-     * servers validate no placements.
+     * Begins to drop the prefetched placements that use a chunk which no longer accepts new segments. From now on,
+     * none of them is handed out. This cannot wait for the server to validate them: a stop check (a request to take
+     * nodes down) is answered right afterwards, and older servers validate no placements.
      */
-    private void dropUnusable() {
-        for (final Stock stock : stocks.values()) {
-            final Tier tier = stock.key.kind().tier();
-            final int before = stock.placements.size();
-            stock.placements.removeIf(chunk -> !chunks.isOpen(chunk, tier), placement -> drop(stock, placement));
-            if (stock.placements.size() < before) {
-                stock.check.reset();
-            }
+    private void onChunkClosed() {
+        stocks.values().forEach(stock -> stock.sweep.restart());
+        // Many chunks may close in one poll. Once a slice was not enough, the polls do the rest.
+        if (!isSweeping) {
+            sweep();
         }
+    }
+
+    private int sweep() {
+        int work = 0;
+        for (final Stock stock : stocks.values()) {
+            work += stock.sweep.step(SWEEP_SLICE - work);
+        }
+        isSweeping = work == SWEEP_SLICE;
+        return work;
     }
 
     private void release(final Stock stock, final int extents) {

@@ -9,6 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
 
 /**
  * The prefetched placements (chunks and space reserved for future extents) for one extent kind, node, zone and
@@ -48,6 +50,7 @@ public final class Stock {
 
     final Placements placements;
     final StockCheck check;
+    final StockSweep sweep;
 
     /**
      * The keys of the CAPACITY-tier stocks of prefetched placements that allocations use if this one cannot serve them.
@@ -80,10 +83,24 @@ public final class Stock {
     private long inWindow;
     private long inLastWindow;
 
-    Stock(final Key key, final boolean keepsOrigins, final long nowNs) {
+    /**
+     * Creates an empty stock.
+     *
+     * @param unusable receives each placement that is removed because one of its chunks is closed.
+     */
+    Stock(
+            final Key key,
+            final boolean keepsOrigins,
+            final IntPredicate isClosed,
+            final BiConsumer<Stock, int[]> unusable,
+            final long nowNs) {
         this.key = key;
         placements = new Placements(key.kind.segments(), keepsOrigins);
         check = new StockCheck(key, placements);
+        sweep = new StockSweep(placements, isClosed, placement -> {
+            check.reset();
+            unusable.accept(this, placement);
+        });
         refillFromNs = nowNs;
         usedAtNs = nowNs - IDLE_NS;
         windowFromNs = nowNs;
