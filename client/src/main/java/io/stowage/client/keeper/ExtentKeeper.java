@@ -7,6 +7,7 @@ import io.stowage.client.StowageException;
 import io.stowage.client.frame.Refusal;
 import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.keeper.internal.KeeperInterceptor;
+import io.stowage.client.keeper.internal.WarmUp;
 import io.stowage.client.keeper.internal.allocation.Stock;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.keeper.internal.replicas.ReplicaLink;
@@ -35,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * With an {@link ExtentPolicy}, the keeper also keeps a replica on the node that uses an extent, and moves extents
  * between the tiers.
  *
- * <p>Call {@link #poll()} at least a few dozen times a second. Not thread-safe: use the keeper from one thread, or
- * guard it and the table with the same lock. Failures that the keeper retries are reported to the session's error
- * handler.
+ * <p>Call {@link #poll()} at least a few dozen times a second, and again at once while it returns more than 0: large
+ * tasks are done in slices. Not thread-safe: use the keeper from one thread, or guard it and the table with the same
+ * lock. Failures that the keeper retries are reported to the session's error handler.
  *
  * <p>By default, the keeper waits for each change of the table. With {@link Context#asyncTableChanges} it does not.
  */
@@ -52,6 +53,7 @@ public final class ExtentKeeper implements AutoCloseable {
     private final @Nullable KeeperInterceptor interceptor;
 
     private ExtentKeeper(final Context context, final boolean isBlocking) {
+        WarmUp.startOnce();
         final SessionContext session = context.session;
         interceptor = InProcessServer.of(session) instanceof KeeperInterceptor testKit ? testKit : null;
         context.options.clock = session.nanoClock();

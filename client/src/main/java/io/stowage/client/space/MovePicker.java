@@ -56,7 +56,7 @@ public final class MovePicker {
      */
     private static final int IDLE_PLANS = 10;
 
-    private static final int CHECKS_PER_POLL = 256;
+    private static final int CHECKS_PER_POLL = 32;
 
     private record ChunkTier(int chunk, Tier tier) {}
 

@@ -213,6 +213,8 @@ class RepairBacklogTest {
         loseWithoutSlots(1);
         store.configure(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, 32);
         run(() -> recovery().waitingForSpace() > EXTENTS - 100);
+        // The last extents are still being planned.
+        store.runFor(5_000);
         assertThat(recovery().missing()).isEqualTo(EXTENTS);
         assertThat(mostRequests).isLessThan(MAX_REQUESTS);
 

@@ -32,9 +32,13 @@ public final class DeadlineQueue<T> {
         byTime.add(entry);
     }
 
+    public boolean hasDue(final long nowNs) {
+        return !byTime.isEmpty() && byTime.first().dueNs - nowNs <= 0;
+    }
+
     /** Removes and returns the item that has been due longest, or returns null if none is due. */
     public @Nullable T pollDue(final long nowNs) {
-        if (byTime.isEmpty() || byTime.first().dueNs - nowNs > 0) {
+        if (!hasDue(nowNs)) {
             return null;
         }
         final T item = byTime.removeFirst().item;

@@ -30,8 +30,13 @@ public final class CallDispatcher {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int THROTTLED_PER_SECOND = 16;
     private static final int RETRIES_PER_POLL = 64;
+    private static final int COMPLETIONS_PER_POLL = 16;
 
     private final Queue<Runnable> completions = new ConcurrentLinkedQueue<>();
+
+    /** These are not sliced: they come with the application's allocations, and would pile up. */
+    private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
+
     private final Queue<StowageException> unreported = new ArrayDeque<>();
     private final CallFailures failures = new CallFailures();
     private final Map<Call, Runnable> undelivered = new HashMap<>();
@@ -99,7 +104,7 @@ public final class CallDispatcher {
      * because it may call the keeper.
      */
     public void defer(final Runnable call) {
-        completions.add(call);
+        deferred.add(call);
     }
 
     /**
@@ -179,7 +184,11 @@ public final class CallDispatcher {
         for (Call call; work < RETRIES_PER_POLL && (call = redeliveries.pollDue(nowNs)) != null; work++) {
             deliver(call.kind(), call.subject(), Objects.requireNonNull(undelivered.get(call)));
         }
-        for (Runnable next = completions.poll(); next != null; next = completions.poll()) {
+        Runnable next;
+        for (; (next = deferred.poll()) != null; work++) {
+            next.run();
+        }
+        for (int i = 0; i < COMPLETIONS_PER_POLL && (next = completions.poll()) != null; i++) {
             next.run();
             work++;
         }

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrphanCollector {
     private static final int MAX_CONCURRENT = 16;
     private static final int MAX_STALLED_PER_CHUNK = 4;
-    private static final int CHECKS_PER_POLL = 256;
+    private static final int CHECKS_PER_POLL = 32;
     private static final int MAX_DELETION_LOOKUPS = 64;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 

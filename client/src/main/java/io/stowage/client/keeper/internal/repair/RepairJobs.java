@@ -92,6 +92,10 @@ public final class RepairJobs {
         return reviews.pollDue(nowNs);
     }
 
+    boolean isReviewDue(final long nowNs) {
+        return reviews.hasDue(nowNs);
+    }
+
     /** Schedules the notice that an extent's repair may have no destination in its tier. */
     void reviewBlocked(final long extent, final long atNs) {
         blocked.add(extent, atNs);

@@ -33,6 +33,7 @@ public final class RepairScan {
 
     private final LongArrayList slice = new LongArrayList();
     private int cursor;
+    private int skippedPolls;
     private boolean isAllReviewed;
 
     public RepairScan(final ExtentAccounting accounting, final Repairs repairs) {
@@ -49,6 +50,11 @@ public final class RepairScan {
     }
 
     public int poll(final long nowNs) {
+        // A page of extents that all need a job takes this many polls to plan. Other reviews must not stop the scan.
+        if (repairs.isBehind() && ++skippedPolls < Repairs.JOB_WORK) {
+            return 0;
+        }
+        skippedPolls = 0;
         int work = 0;
         while (work < ExtentsByChunk.PAGE_SIZE && !walks.isEmpty()) {
             final Map.Entry<Integer, ExtentsByChunk.Walk> entry = walks.pollFirstEntry();

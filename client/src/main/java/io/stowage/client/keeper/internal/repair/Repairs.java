@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,17 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("doclint:missing")
 public final class Repairs {
-    private static final int REVIEWS_PER_POLL = 256;
+    /** The work limit of each step of a poll, in reviews of extents that need no job. */
+    private static final int WORK_PER_POLL = 256;
+
+    /** The work of planning a job or handling its refusal. */
+    static final int JOB_WORK = 16;
+
+    /** The work of starting a copy, which includes the guard's verdict and a call to the application. */
+    private static final int START_WORK = 64;
+
+    /** A grant is given up after 2 s. If the application polls seldom, one that has waited this long ignores the limit. */
+    private static final long GRANT_OVERDUE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final RepairJobs jobs;
     private final RepairAdmission admission;
@@ -53,6 +64,7 @@ public final class Repairs {
     private final Queue<RepairJob> reserved = new ArrayDeque<>();
     private final Queue<RepairJob> refused = new ArrayDeque<>();
     private LongConsumer blockedListener = ignored -> {};
+    private boolean isBehind;
     private long nowNs;
     private @Nullable Long admitsFromNs;
 
@@ -201,11 +213,30 @@ public final class Repairs {
         nowNs = timeNs;
         copier.onPoll(nowNs);
         running.releaseStalled(protocol);
-        int work = beginReserved(protocol);
-        for (RepairJob job; (job = refused.poll()) != null; ) {
-            onRefused(protocol, job);
+        return beginReserved(protocol)
+                + handleRefusals(protocol)
+                + reviewDue(protocol)
+                + reportBlocked()
+                + admission.poll(protocol, nowNs)
+                + admit(protocol);
+    }
+
+    /** Returns whether the last poll has left reviews that were due. */
+    boolean isBehind() {
+        return isBehind;
+    }
+
+    private int handleRefusals(final ExtentProtocol protocol) {
+        int work = 0;
+        for (; work < WORK_PER_POLL && !refused.isEmpty(); work += JOB_WORK) {
+            onRefused(protocol, refused.remove());
         }
-        for (Long extent; work < REVIEWS_PER_POLL && (extent = jobs.nextReview(nowNs)) != null; work++) {
+        return work;
+    }
+
+    private int reviewDue(final ExtentProtocol protocol) {
+        int work = 0;
+        for (Long extent; work < WORK_PER_POLL && (extent = jobs.nextReview(nowNs)) != null; ) {
             admission.onReviewed(extent);
             try {
                 if (writes.isCopying(extent)) {
@@ -217,22 +248,29 @@ public final class Repairs {
             } catch (final TableUnavailableException ignored) {
                 review(extent, nowNs + TableUnavailableException.RETRY_NS);
             }
+            work += jobs.get(extent) == null ? 1 : JOB_WORK;
         }
-        for (Long extent; work < 2 * REVIEWS_PER_POLL && (extent = jobs.nextBlocked(nowNs)) != null; work++) {
+        isBehind = jobs.isReviewDue(nowNs);
+        return work;
+    }
+
+    private int reportBlocked() {
+        int work = 0;
+        for (Long extent; work < WORK_PER_POLL && (extent = jobs.nextBlocked(nowNs)) != null; work++) {
             blockedListener.accept(extent);
         }
-        return work + admission.poll(protocol, nowNs) + admit(protocol);
+        return work;
     }
 
     /** Creates jobs for the extents whose turn in the backlog has come. */
     private int admit(final ExtentProtocol protocol) {
         int work = 0;
-        while (work < REVIEWS_PER_POLL && (admitsFromNs == null || nowNs - admitsFromNs >= 0)) {
+        while (work < WORK_PER_POLL && (admitsFromNs == null || nowNs - admitsFromNs >= 0)) {
             final RepairBacklog.Entry entry = admission.next();
             if (entry == null) {
                 break;
             }
-            work++;
+            work += JOB_WORK;
             try {
                 // The end of a conversion causes another review.
                 if (!writes.isCopying(entry.extent())) {
@@ -251,15 +289,21 @@ public final class Repairs {
 
     private int beginReserved(final ExtentProtocol protocol) {
         int work = 0;
-        for (int i = reserved.size(); i > 0; i--) {
+        // A job that must go on waiting uses up the limit, but is no progress.
+        int attempts = 0;
+        for (int i = reserved.size();
+                i > 0 && (work + attempts < WORK_PER_POLL || isOverdue(reserved.element()));
+                i--) {
             final RepairJob job = reserved.remove();
             try {
                 if (copier.begin(protocol, job)) {
-                    work++;
+                    work += START_WORK;
                 } else {
+                    attempts += JOB_WORK;
                     reserved.add(job);
                 }
             } catch (final TableUnavailableException ignored) {
+                work += JOB_WORK;
                 outcomes.onGivenUp(
                         protocol,
                         job,
@@ -269,6 +313,10 @@ public final class Repairs {
             }
         }
         return work;
+    }
+
+    private boolean isOverdue(final RepairJob job) {
+        return nowNs - job.reservedAtNs() >= GRANT_OVERDUE_NS;
     }
 
     /** Brings the request of a job that is not copying up to date, or ends the job if nothing is left to do. */

@@ -7,13 +7,14 @@ import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.writes.CopyProgress;
 import io.stowage.client.space.ExtentProtocol;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ public final class RunningCopies {
 
     /** How long an overwrite without redundancy is reported, so that a short one is seen. */
     private static final long UNPROTECTED_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** A copy stalls after many seconds, so each poll checks only a few, in turn. */
+    private static final int CHECKS_PER_POLL = 64;
 
     /** How an attempt has ended. One that is given up does not blame its chunks. */
     enum Outcome {
@@ -58,7 +62,11 @@ public final class RunningCopies {
         }
     }
 
-    private final Map<Long, Running> byExtent = new HashMap<>();
+    /** The copy that has waited longest for a check comes first. */
+    private final SequencedMap<Long, Running> byExtent = new LinkedHashMap<>();
+
+    /** The extents whose copy did not count towards the limit at its last check. */
+    private final LongHashSet stalled = new LongHashSet();
 
     /** When the latest copy began that overwrote a segment although the extent had no redundancy, by extent. */
     private final Map<Long, Long> unprotected = new LinkedHashMap<>();
@@ -103,22 +111,30 @@ public final class RunningCopies {
      * also lose their space and slots. Their own extents stay blocked, because the calls may still write.
      */
     void releaseStalled(final ExtentProtocol protocol) {
-        long limit = pace.limit();
-        for (final Running each : byExtent.values()) {
+        for (int i = Math.min(byExtent.size(), CHECKS_PER_POLL); i > 0; i--) {
+            final Running each =
+                    Objects.requireNonNull(byExtent.pollFirstEntry()).getValue();
+            byExtent.put(each.job.extent(), each);
             final RepairJob job = each.job;
             final boolean awaitsCall = job.state() == JobState.COPYING || job.state() == JobState.VERIFYING;
             if (awaitsCall && each.progress().isAbandoned()) {
                 job.onAbandoned();
                 protocol.endReposition(job.reposition(), false);
             }
-            limit += job.state() != JobState.ABANDONED && each.progress().isStalled() ? 1 : 0;
+            if (job.state() != JobState.ABANDONED && each.progress().isStalled()) {
+                stalled.add(job.extent());
+            } else {
+                stalled.remove(job.extent());
+            }
         }
+        final long limit = (long) pace.limit() + stalled.size();
         protocol.repositions().maxRunning((int) Math.min(limit, Integer.MAX_VALUE));
         protocol.repositions().adaptsMaxRunning(!pace.isAtMaximum());
     }
 
     void remove(final long extent, final Outcome outcome, final long nowNs) {
         final Running ended = Objects.requireNonNull(byExtent.remove(extent));
+        stalled.remove(extent);
         if (ended.isRebuild) {
             rebuiltAtNs = nowNs;
         }

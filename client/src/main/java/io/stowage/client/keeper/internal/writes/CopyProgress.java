@@ -60,6 +60,7 @@ public final class CopyProgress implements ApiFactory.CopyControl {
     private volatile Phase phase = Phase.NEW;
     private volatile boolean isCancelled;
     private volatile boolean beganDuringWrite;
+    private volatile Runnable waker = () -> {};
     private @Nullable CopySteps steps;
     private @Nullable TableChange flush;
     private @Nullable Long flushDueAtNs;
@@ -109,6 +110,7 @@ public final class CopyProgress implements ApiFactory.CopyControl {
     @Override
     public void cancel() {
         isCancelled = true;
+        waker.run();
     }
 
     @Override
@@ -117,6 +119,7 @@ public final class CopyProgress implements ApiFactory.CopyControl {
         if (!plan.compareAndSet(null, given)) {
             throw new IllegalStateException("inBlocks was already called for this copy");
         }
+        waker.run();
         return result.copy();
     }
 
@@ -147,7 +150,13 @@ public final class CopyProgress implements ApiFactory.CopyControl {
         return Objects.requireNonNull(steps);
     }
 
-    void onStarted(final boolean isWriteOpen) {
+    /**
+     * Begins the copy.
+     *
+     * @param wake asks for a poll. It may be called on any thread.
+     */
+    void onStarted(final boolean isWriteOpen, final Runnable wake) {
+        waker = wake;
         beganDuringWrite = isWriteOpen;
     }
 
@@ -219,6 +228,11 @@ public final class CopyProgress implements ApiFactory.CopyControl {
                 .map(Chunk::id)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns whether a block copy waits for something that does not wake it, such as a flush or the lease. */
+    boolean needsPoll() {
+        return plan.get() != null && running.isEmpty() && !result.isDone();
     }
 
     int poll(final TableAccess table, final Lease lease, final boolean isWriteOpen, final long nowNs) {
@@ -342,11 +356,11 @@ public final class CopyProgress implements ApiFactory.CopyControl {
     }
 
     private <T> void start(final Supplier<CompletableFuture<T>> call, final Consumer<T> onDone) {
-        running.add(new Step<>(
-                CompletableFuture.completedFuture(call)
-                        .thenCompose(Supplier::get)
-                        .thenApply(value -> Objects.requireNonNull(value, "the future completed with null")),
-                onDone));
+        final CompletableFuture<T> step = CompletableFuture.completedFuture(call)
+                .thenCompose(Supplier::get)
+                .thenApply(value -> Objects.requireNonNull(value, "the future completed with null"));
+        running.add(new Step<>(step, onDone));
+        final CompletableFuture<?> unused = step.whenComplete((value, error) -> waker.run());
     }
 
     private int finishSteps() {

@@ -9,7 +9,6 @@ import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.trust.Fencing;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.agrona.collections.Long2LongCounterMap;
@@ -27,6 +26,7 @@ public final class WriteGate implements ApiFactory.WriteListener {
     private final SegmentGenerations generations;
     private final Long2LongCounterMap openWrites = new Long2LongCounterMap(0);
     private final Map<Long, CopyProgress> copies = new LinkedHashMap<>();
+    private final CopyTurns<CopyProgress> turns = new CopyTurns<>();
 
     private @Nullable StowageException stopCause;
 
@@ -45,11 +45,14 @@ public final class WriteGate implements ApiFactory.WriteListener {
 
     public void onCopyStarted(final long extent, final CopyProgress copy) {
         copies.put(extent, copy);
-        copy.onStarted(openWrites.containsKey(extent));
+        turns.add(copy);
+        copy.onStarted(openWrites.containsKey(extent), () -> turns.wake(copy));
     }
 
     public void onCopyEnded(final long extent) {
-        Objects.requireNonNull(copies.remove(extent)).onEnded();
+        final CopyProgress copy = Objects.requireNonNull(copies.remove(extent));
+        turns.remove(copy);
+        copy.onEnded();
     }
 
     public Collection<CopyProgress> copies() {
@@ -99,6 +102,7 @@ public final class WriteGate implements ApiFactory.WriteListener {
         final CopyProgress copy = copyOf(extent);
         if (copy != null) {
             copy.onWritten(table, offset, length);
+            turns.wake(copy);
         }
     }
 
@@ -107,13 +111,13 @@ public final class WriteGate implements ApiFactory.WriteListener {
     }
 
     public int poll(final long nowNs) {
-        if (copies.isEmpty()) {
-            return 0;
-        }
         int work = 0;
         // A step may call the keeper, and thereby end another copy.
-        for (final CopyProgress copy : List.copyOf(copies.values())) {
+        for (final CopyProgress copy : turns.next()) {
             work += copy.poll(table, lease, isWriting(copy.extentId()), nowNs);
+            if (copy.needsPoll()) {
+                turns.wake(copy);
+            }
         }
         return work;
     }

@@ -1,0 +1,63 @@
+package io.stowage.client.keeper.internal.writes;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Chooses the running copies that a poll advances, so that its work does not grow with their number. A copy that has
+ * something to do is woken. All copies also take turns, so that they notice timeouts and changes of their extents.
+ */
+final class CopyTurns<T> {
+    static final int TURNS_PER_POLL = 64;
+    static final int WOKEN_PER_POLL = 64;
+
+    /** The copy whose last turn was longest ago comes first. */
+    private final SequencedSet<T> copies = new LinkedHashSet<>();
+
+    private final Queue<T> woken = new ConcurrentLinkedQueue<>();
+
+    /** The copies in {@link #woken}, so that each is queued once. */
+    private final Set<T> queued = ConcurrentHashMap.newKeySet();
+
+    void add(final T copy) {
+        copies.add(copy);
+    }
+
+    void remove(final T copy) {
+        copies.remove(copy);
+    }
+
+    /** Has a copy advanced soon, out of turn. Unlike the other methods, it may be called on any thread. */
+    void wake(final T copy) {
+        if (queued.add(copy)) {
+            woken.add(copy);
+        }
+    }
+
+    /** Returns the copies for this poll, each once. */
+    Collection<T> next() {
+        if (copies.isEmpty() && woken.isEmpty()) {
+            return List.of();
+        }
+        final Set<T> chosen = new LinkedHashSet<>();
+        for (int i = Math.min(copies.size(), TURNS_PER_POLL); i > 0; i--) {
+            final T copy = copies.removeFirst();
+            copies.add(copy);
+            chosen.add(copy);
+        }
+        T copy;
+        for (int i = 0; i < WOKEN_PER_POLL && (copy = woken.poll()) != null; i++) {
+            queued.remove(copy);
+            if (copies.contains(copy)) {
+                chosen.add(copy);
+            }
+        }
+        return chosen;
+    }
+}
