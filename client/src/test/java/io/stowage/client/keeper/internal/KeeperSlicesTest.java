@@ -9,6 +9,7 @@ import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Segment;
 import io.stowage.client.keeper.StoredSegment;
@@ -139,6 +140,20 @@ class KeeperSlicesTest {
 
         assertThat(mostInAPoll(() -> -keeper.status().leftovers())).isBetween(32L, 32L + calls.size());
         assertThat(keeper.status().leftovers()).isZero();
+    }
+
+    @Test
+    void shouldSendTheAllocationsThatHaveWaitedInSlices() {
+        start();
+        final ExtentPolicy policy = ExtentPolicy.of(ExtentKind.replicas(0, ScriptedServer.SEGMENT_BYTES, 3));
+        final List<CompletableFuture<Extent>> waiting = LongStream.range(EXTENTS, 2 * EXTENTS)
+                .mapToObj(id -> keeper.allocate(id, policy, nowNs))
+                .toList();
+
+        poll();
+
+        assertThat(waiting).noneMatch(CompletableFuture::isDone);
+        assertThat(protocol.requestsInFlight()).isEqualTo(256);
     }
 
     private void start() {

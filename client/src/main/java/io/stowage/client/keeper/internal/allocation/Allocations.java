@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("doclint:missing")
 public final class Allocations {
     private static final long RETRY_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final int ALLOCATIONS_PER_POLL = 1_024;
+    private static final int ALLOCATIONS_PER_POLL = 256;
     private static final long SEND_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /** How long to retry a refusal that may be transient although the server does not say so. */
