@@ -226,16 +226,15 @@ final class MoveInvariant {
     /** Returns whether a move brings its extent closer to the survival rule, which outranks spread and high water. */
     private boolean servesRule(final Move move, final FleetOracle oracle) {
         final int level = rules.level(oracle.chunk(move.source).pool());
-        final int left = oracle.siblingsInDomain(move.siblings, move.source, level);
-        // The server lowers the tolerance by the segments that are stale or lost.
-        final long missing = move.width
-                - 1
-                - move.siblings.stream()
-                        .filter(id -> oracle.chunk(id).health() != Health.LOST)
-                        .count();
+        // Segments that are stale or lost protect nothing. They lower the tolerance, and count in no domain.
+        final List<Integer> intact = move.siblings.stream()
+                .filter(id -> oracle.chunk(id).health() != Health.LOST)
+                .toList();
+        final int missing = move.width - 1 - intact.size();
+        final int left = oracle.siblingsInDomain(intact, move.source, level);
         return level != 0
                 && left >= move.tolerance - missing
-                && oracle.siblingsInDomain(move.siblings, move.destination, level) < left;
+                && oracle.siblingsInDomain(intact, move.destination, level) < left;
     }
 
     /** Returns the segments that the preferred zone should hold: a majority, or one of two, if the rule allows that. */
