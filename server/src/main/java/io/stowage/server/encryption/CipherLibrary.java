@@ -32,7 +32,9 @@ enum CipherLibrary {
             return OPENSSL;
         }
         LoggerFactory.getLogger(CipherLibrary.class)
-                .info("members' datagrams are encrypted by the JDK, which allocates more than OpenSSL: {}", obstacle);
+                .info(
+                        "the JDK encrypts, because OpenSSL cannot be used ({}); that causes more garbage collections",
+                        obstacle);
         return JDK;
     }
 

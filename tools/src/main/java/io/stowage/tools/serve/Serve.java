@@ -8,6 +8,7 @@ import io.stowage.engine.state.Setting;
 import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.config.Key;
+import io.stowage.server.encryption.TlsCiphers;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;
 import io.stowage.tools.cli.ProcessOutput;
@@ -79,6 +80,9 @@ public final class Serve implements Runnable {
         }
         final Settings settings = options.settings();
         final Path directory = options.directory().create();
+        if (!settings.string(Key.TLS_ENDPOINT).isBlank()) {
+            TlsCiphers.installInBackground();
+        }
         if (!settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {
             serveAsMember(settings, directory);
             return;
