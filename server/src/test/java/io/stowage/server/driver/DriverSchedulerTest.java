@@ -8,11 +8,15 @@ import io.aeron.Subscription;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.stowage.server.CrowdedDriver;
 import io.stowage.server.lifecycle.Wakeups;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +104,33 @@ class DriverSchedulerTest {
         }
         // A slower machine has fewer cycles.
         assertThat(cycles).isLessThan(300);
+    }
+
+    @Test
+    void shouldDeliverDeferredCommitPositionsInOrderWithoutFurtherTraffic() throws InterruptedException {
+        final Subscription follower = own.addSubscription("aeron:udp?endpoint=127.0.0.1:0", CommitFrames.STREAM);
+        await(() -> follower.resolvedEndpoint() != null);
+        final Publication leader =
+                own.addPublication("aeron:udp?endpoint=" + follower.resolvedEndpoint(), CommitFrames.STREAM);
+        await(() -> leader.availableWindow() > 0 && follower.isConnected());
+        await(() -> scheduler.runInline(0, SLEEP_NS));
+        final List<Long> sent = LongStream.rangeClosed(1, 30).boxed().toList();
+
+        for (final long position : sent) {
+            assertThat(leader.offer(CommitFrames.message(1, position))).isPositive();
+            wakeups.driver().wake();
+            scheduler.runInline(1, SLEEP_NS);
+        }
+
+        final List<Long> received = new ArrayList<>();
+        await(() -> {
+            scheduler.runInline(0, SLEEP_NS);
+            follower.poll((buffer, offset, _, _) -> received.add(CommitFrames.position(buffer, offset)), sent.size());
+            return received.size() >= sent.size();
+        });
+        assertThat(received).isEqualTo(sent);
+        assertThat(own.countersReader().getCounterValue(SystemCounterDescriptor.NAK_MESSAGES_SENT.id()))
+                .isZero();
     }
 
     private Aeron.Context client() {
