@@ -1,6 +1,7 @@
 package io.stowage.client.keeper.internal.writes;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
@@ -58,6 +59,6 @@ final class CopyTurns<T> {
                 chosen.add(copy);
             }
         }
-        return chosen;
+        return Collections.unmodifiableSet(chosen);
     }
 }
