@@ -51,6 +51,12 @@ public final class RepairAdmission {
     /** As many extents as the queue itself retries, so that those that can never be repaired do not shut out the others. */
     private static final int RETURNS_PER_ROUND = 16;
 
+    /**
+     * Those returns are saved up for this many rounds. An extent that has returned counts as refused or unrecoverable only
+     * after the server's next answer. If some returned in every round, every heartbeat could report too few.
+     */
+    private static final int ROUNDS_PER_ROTATION = 4;
+
     private static final long RETURN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final RepairJobs jobs;
@@ -73,6 +79,7 @@ public final class RepairAdmission {
 
     private @Nullable Long checkedAtNs;
     private @Nullable Long returnedAtNs;
+    private int round;
     private int returnsLeft;
 
     /** The {@link Listings#sequence} at which a chunk last changed. */
@@ -214,7 +221,9 @@ public final class RepairAdmission {
         }
         if (returnedAtNs == null || nowNs - returnedAtNs >= RETURN_INTERVAL_NS) {
             returnedAtNs = nowNs;
-            returnsLeft = setAside.isEmpty() ? 0 : MAX_STALLED_JOBS - stalled.size() + RETURNS_PER_ROUND;
+            round = (round + 1) % ROUNDS_PER_ROTATION;
+            final int rotated = round == 0 ? ROUNDS_PER_ROTATION * RETURNS_PER_ROUND : 0;
+            returnsLeft = setAside.isEmpty() ? 0 : MAX_STALLED_JOBS - stalled.size() + rotated;
         }
         if (unchecked.isEmpty() && (checkedAtNs == null || nowNs - checkedAtNs >= CHECK_INTERVAL_NS)) {
             checkedAtNs = nowNs;
