@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -91,7 +92,7 @@ public final class BlockStore implements AutoCloseable {
         }
     }
 
-    public final List<Daemon> daemons = new ArrayList<>();
+    public final List<Daemon> daemons = new CopyOnWriteArrayList<>();
 
     private final Path root;
     private final Path serverDirectory;

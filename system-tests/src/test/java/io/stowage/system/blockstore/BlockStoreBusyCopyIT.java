@@ -118,11 +118,14 @@ class BlockStoreBusyCopyIT {
         Thread.ofPlatform().daemon().start(fio);
 
         awaitWhileWriting(fio, () -> oldFiles.getFirst().lastModified() != writtenAt);
-        cause.run();
+        // The copy may end before the command that causes it has returned.
+        final FutureTask<Boolean> causing = new FutureTask<>(cause, true);
+        Thread.ofPlatform().daemon().start(causing);
         final long startNs = awaitWhileWriting(fio, () -> !oldFiles.containsAll(files()));
         final long copyNs =
                 awaitWhileWriting(fio, () -> !store.tableLog().last().equals(before)) - startNs;
         awaitWhileWriting(fio, () -> files().size() == 3);
+        causing.get();
         Files.createFile(stop);
 
         final JsonNode writes = fio.get().get(0).get("write");
