@@ -36,8 +36,12 @@ final class Daemons implements SegmentTransport {
 
     private static final int WRITE_QUORUM = 2;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    /** None of the client's steps blocks here. By default, it would hand each of them to another thread. */
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(Runnable::run)
+            .build();
+
     private final int manager;
     private final Runnable replyListener;
 

@@ -65,10 +65,11 @@ final class SegmentFiles {
      * written.
      */
     byte[] read(final String name, final int offset, final int length) throws IOException {
-        if (!Files.exists(file(name))) {
+        final Path path = file(name);
+        if (!Files.exists(path)) {
             return new byte[0];
         }
-        try (RandomAccessFile file = new RandomAccessFile(file(name).toFile(), "r")) {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             final byte[] data = new byte[Math.clamp(file.length() - HEADER_BYTES - offset, 0, length)];
             file.seek(HEADER_BYTES + offset);
             file.readFully(data);

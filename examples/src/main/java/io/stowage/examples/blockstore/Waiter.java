@@ -21,14 +21,24 @@ final class Waiter {
     static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(3);
 
     private static final long BUSY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** Replies of the daemons end this pause, but the table's answers do not. */
+    private static final long FIRST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
     private static final long IDLE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long FOLLOWER_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Object lock;
     private final Poller poller;
 
-    /** The threads that wait for the keeper. The first one polls for all of them, and is woken by each reply. */
+    /** The requests that wait for the keeper. The first one polls for all of them, and is woken by each reply. */
     private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
+
+    /** Whether a reply has come since the last poll began. */
+    private volatile boolean isPollDue;
+
+    /** The thread that polls while no request waits. A lone request polls for itself, which saves two hand-offs. */
+    private volatile @Nullable Thread background;
 
     /** Polls the keeper, which completes the futures of its table and its replicas. Returns the amount of work done. */
     interface Poller {
@@ -55,12 +65,25 @@ final class Waiter {
 
     /** Causes a poll. Any thread may call it, and it never blocks. */
     void wake() {
-        LockSupport.unpark(waiting.peek());
+        isPollDue = true;
+        final Thread first = waiting.peek();
+        LockSupport.unpark(first == null ? background : first);
     }
 
     /** Polls until that fails. The caller does not hold the lock. */
     void pollForever() throws IOException {
-        pollUntil(new CompletableFuture<>());
+        background = Thread.currentThread();
+        while (true) {
+            LockSupport.parkNanos(poll() > 0 && waiting.isEmpty() ? BUSY_PAUSE_NS : IDLE_PAUSE_NS);
+        }
+    }
+
+    private int poll() throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException();
+        }
+        isPollDue = false;
+        return poller.poll();
     }
 
     /**
@@ -95,17 +118,18 @@ final class Waiter {
         waiting.add(self);
         try {
             while (!result.isDone()) {
-                final int work = poller.poll();
-                if (self.isInterrupted()) {
-                    throw new InterruptedIOException();
+                poll();
+                final boolean isFirst = self.equals(waiting.peek());
+                if (!result.isDone() && !(isFirst && isPollDue)) {
+                    LockSupport.parkNanos(isFirst ? FIRST_PAUSE_NS : FOLLOWER_PAUSE_NS);
                 }
-                final long leaderPauseNs = work > 0 || waiting.size() > 1 ? BUSY_PAUSE_NS : IDLE_PAUSE_NS;
-                LockSupport.parkNanos(self.equals(waiting.peek()) ? leaderPauseNs : FOLLOWER_PAUSE_NS);
             }
         } finally {
             waiting.remove(self);
-            // Another thread may be the first now, or a reply may have woken this one in vain.
-            wake();
+            // A reply may have woken this thread in vain.
+            if (isPollDue) {
+                wake();
+            }
         }
     }
 
