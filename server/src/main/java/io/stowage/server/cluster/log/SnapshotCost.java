@@ -12,6 +12,12 @@ public final class SnapshotCost {
 
     private static final long REPLAY_WARM_NS = 500_000_000;
 
+    /** An entry that comes this long after the last has woken the thread. */
+    private static final long IDLE_NS = 100_000;
+
+    /** Such an entry finds the processor's caches cold. That costs it about this much, which a replay does not pay. */
+    private static final long COLD_CACHES_NS = 15_000;
+
     /** Less log than this is slow to apply only because of class loading or a stall. */
     private static final long MIN_BYTES = 1 << 20;
 
@@ -46,8 +52,9 @@ public final class SnapshotCost {
             appliedNs.setRelease(0);
             isPaused = false;
         }
+        final long replayNs = beganNs - lastEntryNs < IDLE_NS ? durationNs : Math.max(0, durationNs - COLD_CACHES_NS);
         lastEntryNs = beganNs + durationNs;
-        appliedNs.setRelease(appliedNs.getPlain() + durationNs);
+        appliedNs.setRelease(appliedNs.getPlain() + replayNs);
     }
 
     /** Reports a batch. Its requests take as long to replay as if each had an entry of its own. */

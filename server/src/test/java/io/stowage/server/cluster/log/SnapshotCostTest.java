@@ -27,6 +27,19 @@ class SnapshotCostTest {
         assertThat(cost.isDue(HOUR, 2 * MIB, 0, 0)).isFalse();
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"lone and cheap, 1000, 17, false", "lone and costly, 1000, 60, true", "back to back, 18, 17, true"})
+    void shouldNotTakeColdCachesForReplayTime(
+            final String name, final long intervalMicros, final long durationMicros, final boolean isDue) {
+        snapshot(10, 1);
+
+        for (int i = 1; i <= 40_000; i++) {
+            cost.onEntry(i * intervalMicros * 1_000, durationMicros * 1_000);
+        }
+
+        assertThat(cost.isDue(HOUR, 4 * MIB, 0, 0)).as(name).isEqualTo(isDue);
+    }
+
     @Test
     void shouldCountTheRequestsOfBatches() {
         snapshot(10, 1);
