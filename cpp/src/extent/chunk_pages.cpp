@@ -8,6 +8,9 @@ constexpr std::chrono::milliseconds kListingInterval = std::chrono::minutes(1);
 /// Between two listings. While a fleet registers, the topology changes all the time.
 constexpr std::chrono::milliseconds kListingPause{200};
 
+/// One poll passes a whole page to the listeners.
+constexpr std::uint32_t kPageSize = 128;
+
 }  // namespace
 
 /// A listener may subscribe another one, which then starts with the next listing.
@@ -43,7 +46,7 @@ int ChunkPages::poll(Time now) {
     if (awaited_.request != 0 && since < kPageTimeout) {
         return 0;
     }
-    awaited_ = {outbox_.queryChunks(after_).request, now};
+    awaited_ = {outbox_.queryChunks(after_, kPageSize).request, now};
     return awaited_.request == 0 ? 0 : 1;
 }
 

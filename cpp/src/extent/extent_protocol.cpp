@@ -214,7 +214,7 @@ bool ExtentProtocol::tryAcquireSlot(CommandKind::Value kind, std::uint32_t chunk
 void ExtentProtocol::releaseSlot(CommandKind::Value kind, std::uint32_t chunk) { core_->quotas.release(kind, chunk); }
 
 Offer ExtentProtocol::queryChunks(std::uint32_t after) {
-    return isReady() ? core_->outbox.queryChunks(after) : Offer{core_->mayAsk()};
+    return isReady() ? core_->outbox.queryChunks(after, 0) : Offer{core_->mayAsk()};
 }
 
 Offer ExtentProtocol::findLeaseOwners(const std::vector<std::uint32_t> &chunks) {

@@ -350,8 +350,8 @@ Offer Outbox::queryPools(std::uint32_t after) {
     return send<codecs::PoolsQuery>(0, [&](auto &message) { message.after(after); });
 }
 
-Offer Outbox::queryChunks(std::uint32_t after) {
-    return send<codecs::ChunksQuery>(0, [&](auto &message) { message.after(after); });
+Offer Outbox::queryChunks(std::uint32_t after, std::uint32_t pageSize) {
+    return send<codecs::ChunksQuery>(0, [&](auto &message) { message.after(after).pageSize(pageSize); });
 }
 
 Offer Outbox::findLeaseOwners(const std::vector<std::uint32_t> &chunks) {

@@ -88,7 +88,8 @@ public:
     Offer delta(std::int64_t version, const std::vector<Delta> &deltas);
     Offer endRepositions(const std::vector<Ended> &ended);
     Offer reportSpread(const SpreadReport &report);
-    Offer queryChunks(std::uint32_t after);
+    /// A `pageSize` of 0 leaves the choice to the server.
+    Offer queryChunks(std::uint32_t after, std::uint32_t pageSize);
     Offer queryPools(std::uint32_t after);
     Offer findLeaseOwners(const std::vector<std::uint32_t> &chunks);
 
