@@ -24,6 +24,9 @@ import org.agrona.CloseHelper;
 
 /** An HTTP proxy that delays each request to a storage daemon on loopback, as a slow disk would. */
 final class DelayingProxy implements AutoCloseable {
+    /** CR LF CR LF. */
+    private static final int END_OF_HEAD = 0x0D0A0D0A;
+
     private static final Pattern LENGTH = Pattern.compile("(?i)\r\ncontent-length: *(\\d+)");
 
     private final ServerSocket listener = new ServerSocket(0, 256, InetAddress.getLoopbackAddress());
@@ -43,12 +46,13 @@ final class DelayingProxy implements AutoCloseable {
 
         Message read() throws IOException {
             final StringBuilder text = new StringBuilder();
-            while (text.length() < 4 || text.indexOf("\r\n\r\n", text.length() - 4) < 0) {
+            for (int lastFour = 0; lastFour != END_OF_HEAD; ) {
                 final int next = in.read();
                 if (next < 0) {
                     throw new EOFException();
                 }
                 text.append((char) next);
+                lastFour = lastFour << Byte.SIZE | next;
             }
             final String head = text.toString();
             final Matcher length = LENGTH.matcher(head);
