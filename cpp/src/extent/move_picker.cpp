@@ -15,7 +15,7 @@ constexpr int kMaxFailures = 4;
 /// The server does not tell when a run ends: after so many plans in which nothing was picked or under way.
 constexpr int kIdlePlans = 10;
 
-constexpr int kLooksPerPoll = 256;
+constexpr int kLooksPerPoll = 32;
 
 }  // namespace
 

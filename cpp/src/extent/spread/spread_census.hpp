@@ -10,8 +10,8 @@ namespace stowage {
 /// passed is applied to the counts at once, so they stay exact during the scan and after it.
 class SpreadCensus {
 public:
-    /// The work of one slice, in pairs of segments: 8,192 extents of three.
-    static constexpr int kSlice = 8'192 * 9;
+    /// The work of one slice, in pairs of segments: 1,024 extents of three.
+    static constexpr int kSlice = 1'024 * 9;
 
     /// The extents that need a move for one goal. They are counted by bucket, so that a picker can skip the other buckets.
     struct Backlog {
