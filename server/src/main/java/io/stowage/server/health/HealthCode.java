@@ -282,15 +282,15 @@ public enum HealthCode {
             "wait if their number is falling; otherwise bring their chunks back and end their maintenance, or abandon them with 'stowage chunk declare-lost'",
             Level.WARN),
     SEGMENTS_UNKNOWN(
-            "Disks hold segments that are not in their extent manager's table: written under another chunk id, or newer than the table. They are not deleted, and [block removals and stop checks](../operating/extent-table.md#unexplained-segments).",
+            "Disks hold segments that are not in their extent manager's table: written under another chunk id, or newer than the table. They are not deleted, and [block removals and stop checks](../operating/table-recovery.md#unexplained-segments).",
             "if the table was restored, look for a newer one; if the disk got a new id, see docs/operating/backup.md; once nothing is missing, delete them by hand",
             Level.WARN),
     TABLE_REFUSED(
-            "An extent manager was started with an [outdated, foreign or empty table](../operating/extent-table.md), and refused. Nothing was changed.",
+            "An extent manager was started with an [outdated, foreign or empty table](../operating/table-recovery.md#a-start-is-refused), and refused. Nothing was changed.",
             "check the mount and start it with its newest table; if that is lost, rebuild it from the disks; only if you cannot, 'stowage em accept-table EM NAME'",
             Level.WARN),
     TABLE_INCOMPLETE(
-            "An extent manager restarted, and then reported fewer segments than it had. Its table is [probably empty or old](../operating/extent-table.md#a-table-is-incomplete). The missing segments block removals and stop checks, but their space counts as free. After a restore of the server, [the right table can cause it too](../operating/backup.md#after-a-restore).",
+            "An extent manager restarted, and then reported fewer segments than it had. Its table is [probably empty or old](../operating/table-recovery.md#a-table-is-incomplete). The missing segments block removals and stop checks, but their space counts as free. After a restore of the server, [the right table can cause it too](../operating/backup.md#after-a-restore).",
             "stop it, check the mount, and start it with its newest table. If the server was restored from a backup, the table may be right, and lack only what was deleted or moved since that backup; verify the data in that case. Only if the segments were deleted, moved or given up, 'stowage em accept-loss EM SEGMENTS'",
             Level.ERROR),
     TABLE_SUSPECT(
