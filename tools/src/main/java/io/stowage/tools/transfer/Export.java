@@ -87,7 +87,7 @@ public final class Export implements Runnable {
                 .map(pool -> of(pool, "name"))
                 .filter(name -> !name.equals(DEFAULT_POOL))
                 .forEach(name -> printCommand(terminal, "createPool", "name", name));
-        // Pools are given by name, because an import numbers them anew.
+        // Pools are given by name, because an import gives them new IDs.
         for (final Map<String, String> own :
                 listing.rows(engine, StateListing.Kind.OVERRIDE).values()) {
             final long value = Long.parseLong(of(own, "value"));
