@@ -5,7 +5,7 @@ interface Aead {
     int TAG_LENGTH = 16;
     int NONCE_LENGTH = 12;
 
-    /** Where the counter stands in the nonce, after zeros. */
+    /** The offset of the counter in the nonce. The bytes before it are zero. */
     int COUNTER_OFFSET = 4;
 
     /** Writes the ciphertext and the tag to {@code out}. A counter must never be repeated. */

@@ -546,7 +546,7 @@ public final class Prefetcher {
     }
 
     /**
-     * Begins to drop the prefetched placements that use a chunk which no longer accepts new segments. From now on,
+     * Begins to drop the prefetched placements that use a chunk which has stopped accepting segments. From now on,
      * none of them is handed out. This cannot wait for the server to validate them: a stop check (a request to take
      * nodes down) is answered right afterwards, and older servers validate no placements.
      */
