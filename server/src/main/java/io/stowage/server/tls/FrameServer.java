@@ -10,9 +10,11 @@ import io.stowage.server.relay.RelayLink;
 import io.stowage.server.relay.RelayedClient;
 import io.stowage.server.session.AccessControl;
 import io.stowage.server.session.Refusal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +30,7 @@ final class FrameServer {
     private final @Nullable TlsChunkSessions chunks;
     private final Set<FrameConnection> all = new LinkedHashSet<>();
     private final List<RelayedSession> relayed = new ArrayList<>();
-    private final List<FrameConnection> scheduled = new ArrayList<>();
+    private final Queue<FrameConnection> scheduled = new ArrayDeque<>();
     private final @Nullable RelayLink link;
     private @Nullable ClientRelay relay;
     private boolean wasLeading;
@@ -162,12 +164,9 @@ final class FrameServer {
                 hasRelayed |= session.takeOffered();
             }
         }
-        final int count = scheduled.size();
-        for (int i = 0; i < count; i++) {
-            work += scheduled.get(i).doPendingWork();
-        }
-        if (count > 0) {
-            scheduled.subList(0, count).clear();
+        // A connection that schedules itself again waits for the next poll.
+        for (int left = scheduled.size(); left > 0; left--) {
+            work += scheduled.remove().doPendingWork();
         }
         if (relay != null) {
             final boolean hasSubmitted = relay.flush();

@@ -12,6 +12,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import io.stowage.codecs.wire.Framing;
 import io.stowage.server.ServerException;
 import io.stowage.server.config.Key;
@@ -82,7 +83,10 @@ public final class TlsListener implements AutoCloseable {
     private final DeferredHandshakes deferred;
     private final AtomicLong turns = new AtomicLong();
     private final @Nullable HttpsSide https;
-    private final Thread thread = new Thread(this::run, "stowage-tls");
+
+    /** Netty reuses its objects only on a thread of this class. */
+    private final Thread thread = new FastThreadLocalThread(this::run, "stowage-tls");
+
     private final ManualIoEventLoop loop = new ManualIoEventLoop(thread, NioIoHandler.newFactory());
     private final ThreadPoolExecutor handshakeExecutor = new ThreadPoolExecutor(
             0,
