@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -23,6 +24,9 @@ public final class Wakeups {
 
     private static final long GRID_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Processes on one machine share the clock. Their periodic tasks must not all take the cores at the same moment. */
+    private static final long GRID_OFFSET_NS = ThreadLocalRandom.current().nextLong(GRID_NS);
+
     /** The sleep of a thread that polls. */
     public static final long MIN_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -40,6 +44,7 @@ public final class Wakeups {
     private final Sleeper tls = new Sleeper();
     private final Sleeper datagrams = new Sleeper();
     private final Set<Long> ownClients = ConcurrentHashMap.newKeySet();
+    private volatile long temporaryClientId = Aeron.NULL_VALUE;
     private volatile Sleeper[] conductors = {};
     private volatile long activityNs = System.nanoTime();
     private volatile boolean isEnabled;
@@ -109,7 +114,9 @@ public final class Wakeups {
     public static long aligned(final long sleepNs) {
         return sleepNs < GRID_NS
                 ? sleepNs
-                : sleepNs + GRID_NS / 2 - Math.floorMod(System.nanoTime() + sleepNs + GRID_NS / 2, GRID_NS);
+                : sleepNs
+                        + GRID_NS / 2
+                        - Math.floorMod(System.nanoTime() + GRID_OFFSET_NS + sleepNs + GRID_NS / 2, GRID_NS);
     }
 
     /** Wakes the threads that exchange messages through Aeron. */
@@ -146,8 +153,16 @@ public final class Wakeups {
         ownClients.add(client.clientId());
     }
 
+    /**
+     * Like {@link #addOwnClient}, for a task that connects a new client each time. The driver lists a client for up to a
+     * second after it was closed, so it stays recorded until the next replaces it.
+     */
+    public void replaceTemporaryClient(final Aeron client) {
+        temporaryClientId = client.clientId();
+    }
+
     public boolean isOwnClient(final long clientId) {
-        return ownClients.contains(clientId);
+        return clientId == temporaryClientId || ownClients.contains(clientId);
     }
 
     /** Returns the idle strategy for a thread that has work only when the media driver sets up or removes something. */

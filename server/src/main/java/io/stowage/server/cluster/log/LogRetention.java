@@ -151,6 +151,7 @@ public final class LogRetention implements AutoCloseable {
     private LogPurge.Outcome purge(final long neededPosition, final long shortfallBytes, final boolean isStarting) {
         try (AeronArchive own = AeronArchive.connect(archive.get());
                 RecordingLog recordings = new RecordingLog(clusterDirectory, false)) {
+            ctx.media().wakeups().replaceTemporaryClient(own.context().aeron());
             final LogPurge.Outcome outcome = purge.run(own, recordings, neededPosition, shortfallBytes, isStarting);
             disk.onSnapshot(outcome.snapshotBytes());
             if (outcome.removedBytes() > 0) {
