@@ -11,6 +11,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.stowage.codecs.wire.Protocol;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class CommitBatch {
     /** What a follower has not applied counts against its receive window, so it must soon learn of this much. */
     static final long MAX_LOG_BYTES = 16 << 10;
+
+    /**
+     * A position that comes this long after the last is sent at once. A batch would save little. But if the leader ended
+     * meanwhile, the followers would have to replay the entry from their archives, which prolongs the election.
+     */
+    static final long MAX_GAP_NS = TimeUnit.MILLISECONDS.toNanos(3);
 
     private static final int CONSENSUS_STREAM = ConsensusModule.Configuration.consensusStreamId();
     private static final int MESSAGE_LENGTH =
@@ -41,6 +48,7 @@ final class CommitBatch {
     private int sessionId;
     private int termId;
     private int nextTermOffset;
+    private long offeredNs;
 
     private long sentPosition;
 
@@ -48,7 +56,7 @@ final class CommitBatch {
      * Copies a datagram into the batch, if it is just the next commit position. Otherwise the caller must send the batch,
      * and then the datagram. That includes a heartbeat, which repeats the position, and a retransmission.
      */
-    boolean add(final ByteBuffer datagram) {
+    boolean add(final ByteBuffer datagram, final long nowNs) {
         if (!wrapsCommit(datagram)) {
             return false;
         }
@@ -56,7 +64,9 @@ final class CommitBatch {
                 && frame.termId() == termId
                 && frame.termOffset() == nextTermOffset
                 && commit.leadershipTermId() == leadershipTermId
-                && commit.logPosition() > position;
+                && commit.logPosition() > position
+                && nowNs - offeredNs < MAX_GAP_NS;
+        offeredNs = nowNs;
         sessionId = frame.sessionId();
         termId = frame.termId();
         nextTermOffset = frame.termOffset() + FRAME_LENGTH;

@@ -85,7 +85,8 @@ public class DrainingSendEndpoint extends IsolatingSendEndpoint {
     /** Adds a commit position to the batch, or else sends the batch, so that the datagram does not overtake it. */
     private boolean holdsBack(final ByteBuffer datagram) {
         final boolean wasEmpty = commits.isEmpty();
-        if (activity.defersSends() && commits.add(datagram)) {
+        if (activity.defersSends()
+                && commits.add(datagram, context.senderCachedNanoClock().nanoTime())) {
             if (wasEmpty) {
                 activity.defer(sendCommits);
             }

@@ -32,10 +32,15 @@ class CommitBatchTest {
 
     private final CommitBatch batch = new CommitBatch();
     private int termOffset;
+    private long nowNs;
 
     @BeforeEach
     void sendTheFirstOfATerm() {
-        assertThat(batch.add(next(1, 0))).isFalse();
+        assertThat(add(next(1, 0))).isFalse();
+    }
+
+    private boolean add(final ByteBuffer datagram) {
+        return batch.add(datagram, nowNs);
     }
 
     private ByteBuffer next(final long leadershipTermId, final long position) {
@@ -57,7 +62,7 @@ class CommitBatchTest {
         final ByteBuffer first = next(1, 100);
         final ByteBuffer second = next(1, 200);
 
-        assertThat(batch.add(first) && batch.add(second)).isTrue();
+        assertThat(add(first) && add(second)).isTrue();
 
         assertThat(batch.datagram())
                 .isEqualTo(ByteBuffer.allocate(2 * FRAME_LENGTH)
@@ -68,9 +73,18 @@ class CommitBatchTest {
 
     @Test
     void shouldNotDelayAHeartbeatOrANewLeader() {
-        assertThat(batch.add(next(1, 0))).isFalse();
-        assertThat(batch.add(next(2, 100))).isFalse();
+        assertThat(add(next(1, 0))).isFalse();
+        assertThat(add(next(2, 100))).isFalse();
         assertThat(batch.datagram()).isNull();
+    }
+
+    @Test
+    void shouldNotDelayAPositionAfterAPause() {
+        nowNs += CommitBatch.MAX_GAP_NS;
+        assertThat(add(next(1, 100))).isFalse();
+
+        nowNs += CommitBatch.MAX_GAP_NS - 1;
+        assertThat(add(next(1, 200))).isTrue();
     }
 
     @ParameterizedTest
@@ -79,22 +93,22 @@ class CommitBatchTest {
         final ByteBuffer datagram = next(1, 100);
         change.accept(new DataHeaderFlyweight(datagram));
 
-        assertThat(batch.add(datagram)).isFalse();
+        assertThat(add(datagram)).isFalse();
     }
 
     @Test
     void shouldNotLetTheFollowerFallFarBehind() {
-        assertThat(batch.add(next(1, CommitBatch.MAX_LOG_BYTES - 1))).isTrue();
-        assertThat(batch.add(next(1, CommitBatch.MAX_LOG_BYTES))).isFalse();
+        assertThat(add(next(1, CommitBatch.MAX_LOG_BYTES - 1))).isTrue();
+        assertThat(add(next(1, CommitBatch.MAX_LOG_BYTES))).isFalse();
         batch.clear();
 
-        assertThat(batch.add(next(1, CommitBatch.MAX_LOG_BYTES + 1))).isTrue();
+        assertThat(add(next(1, CommitBatch.MAX_LOG_BYTES + 1))).isTrue();
     }
 
     @Test
     void shouldFitADatagram() {
         long position = 1;
-        while (batch.add(next(1, position))) {
+        while (add(next(1, position))) {
             position++;
         }
 
