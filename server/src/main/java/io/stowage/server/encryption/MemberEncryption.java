@@ -77,14 +77,20 @@ public final class MemberEncryption {
             }
         }
         return new MemberEncryption(
-                        mode, secrets, members, members.member(member), SystemNanoClock.INSTANCE, CipherLibrary::best)
+                        mode,
+                        secrets,
+                        members,
+                        members.member(member),
+                        SystemNanoClock.INSTANCE,
+                        CipherChoice.OF_PROCESS)
                 .preload();
     }
 
     /** Returns the encryption of a backup, which authenticates with the operator secret. */
     public static MemberEncryption ofBackup(
             final EncryptionMode mode, final Secrets secrets, final MemberEndpoints members) {
-        return new MemberEncryption(mode, () -> secrets, members, null, SystemNanoClock.INSTANCE, CipherLibrary::best)
+        return new MemberEncryption(
+                        mode, () -> secrets, members, null, SystemNanoClock.INSTANCE, CipherChoice.OF_PROCESS)
                 .preload();
     }
 
@@ -94,7 +100,6 @@ public final class MemberEncryption {
             Thread.ofPlatform().daemon().name("stowage-cipher-preload").start(() -> {
                 try {
                     new NoiseHandshake(new byte[0], randomKey(), randomKey()).write(payload(0));
-                    ciphers();
                 } catch (final InvalidKeyException impossible) {
                     throw new IllegalStateException(impossible);
                 }
@@ -103,8 +108,8 @@ public final class MemberEncryption {
         return this;
     }
 
-    CipherLibrary ciphers() {
-        return ciphers.get();
+    Supplier<CipherLibrary> ciphers() {
+        return ciphers;
     }
 
     /** Returns whether encryption is optional or required. This never changes. */

@@ -11,6 +11,7 @@ import java.security.spec.NamedParameterSpec;
 import java.security.spec.XECPrivateKeySpec;
 import java.security.spec.XECPublicKeySpec;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import javax.crypto.KDF;
 import javax.crypto.KeyAgreement;
 import javax.crypto.spec.HKDFParameterSpec;
@@ -94,10 +95,10 @@ final class NoiseHandshake {
     }
 
     /** After both messages, returns the cipher for what the initiator sends, or for what the responder sends. */
-    Aead split(final boolean isFromInitiator, final CipherLibrary library) {
+    Aead split(final boolean isFromInitiator, final Supplier<CipherLibrary> ciphers) {
         final int from = isFromInitiator ? 0 : KEY_LENGTH;
-        return library.newCipher(
-                Arrays.copyOfRange(hkdf(chainingKey, new byte[0], 2 * KEY_LENGTH), from, from + KEY_LENGTH));
+        return new SwitchingAead(
+                Arrays.copyOfRange(hkdf(chainingKey, new byte[0], 2 * KEY_LENGTH), from, from + KEY_LENGTH), ciphers);
     }
 
     static byte[] hkdf(final byte[] salt, final byte[] input, final int length) {

@@ -5,6 +5,7 @@ import java.security.Provider;
 import java.security.Security;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +22,13 @@ public final class TlsCiphers {
 
     /** Installs the provider without delaying the caller. Connections that open before that keep the JDK's cipher. */
     public static void installInBackground() {
-        Thread.ofPlatform().daemon().name("stowage-cipher-preload").start(TlsCiphers::install);
+        Thread.ofPlatform().daemon().name("stowage-cipher-preload").start(() -> install(CipherChoice.OF_PROCESS));
     }
 
-    /** Installs the provider, unless OpenSSL is missing, or the operator has configured another provider. */
-    static synchronized void install() {
-        if (isJdkPreferred() && CipherLibrary.best() == CipherLibrary.OPENSSL) {
-            Security.insertProviderAt(new OpenSslProvider(), 1);
+    /** Installs the provider, unless the operator has configured another one. */
+    static synchronized void install(final Supplier<CipherLibrary> ciphers) {
+        if (isJdkPreferred()) {
+            Security.insertProviderAt(new OpenSslProvider(ciphers), 1);
         }
     }
 
@@ -45,13 +46,13 @@ public final class TlsCiphers {
 
         private static final long serialVersionUID = 1;
 
-        OpenSslProvider() {
+        OpenSslProvider(final Supplier<CipherLibrary> ciphers) {
             super(NAME, "1", "AES-256-GCM from the system's OpenSSL, for TLS records");
             putService(
                     new Service(this, "Cipher", TRANSFORMATION, TlsRecordCipher.class.getName(), List.of(), Map.of()) {
                         @Override
                         public Object newInstance(final @Nullable Object parameter) {
-                            return new TlsRecordCipher();
+                            return new TlsRecordCipher(ciphers);
                         }
                     });
         }

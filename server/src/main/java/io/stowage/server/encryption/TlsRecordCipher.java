@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.security.spec.AlgorithmParameterSpec;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the calls with which the JDK's TLS 1.3 encrypts or decrypts one record to OpenSSL: a nonce, a header, and the
- * whole text in a buffer. At any other call, the JDK's cipher takes over for good. Not thread-safe.
+ * whole text in a buffer. Until OpenSSL is chosen, the JDK processes these records. At any other call, the JDK's cipher takes over for good. Not thread-safe.
  */
 final class TlsRecordCipher extends CipherSpi {
     private static final int HEADER_LENGTH = 5;
@@ -45,13 +46,19 @@ final class TlsRecordCipher extends CipherSpi {
         DELEGATED
     }
 
+    private final Supplier<CipherLibrary> ciphers;
     private final byte[] header = new byte[HEADER_LENGTH];
     private State state = State.SPENT;
     private int mode;
     private @Nullable Key key;
     private byte[] nonce = {};
     private @Nullable NativeAesGcm openSsl;
+    private @Nullable Cipher interim;
     private @Nullable Cipher jdk;
+
+    TlsRecordCipher(final Supplier<CipherLibrary> ciphers) {
+        this.ciphers = ciphers;
+    }
 
     // A record
 
@@ -76,7 +83,7 @@ final class TlsRecordCipher extends CipherSpi {
         }
     }
 
-    /** Returns whether OpenSSL serves this key and direction. TLS creates a cipher for each, so they never change. */
+    /** Returns whether OpenSSL can serve this key and direction. TLS creates a cipher for each, so they never change. */
     @SuppressWarnings("ReferenceEquality") // Comparing the keys' bytes would copy them for each record.
     private boolean adopts(final int newMode, final Key newKey) {
         if (key != null) {
@@ -88,7 +95,6 @@ final class TlsRecordCipher extends CipherSpi {
                 || (newMode != Cipher.ENCRYPT_MODE && newMode != Cipher.DECRYPT_MODE)) {
             return false;
         }
-        openSsl = new NativeAesGcm(bytes);
         Arrays.fill(bytes, (byte) 0);
         key = newKey;
         mode = newMode;
@@ -123,20 +129,45 @@ final class TlsRecordCipher extends CipherSpi {
         if (state != State.HAS_HEADER || length > MAX_RECORD_LENGTH || out.remaining() < outLength) {
             return jdkInUse().doFinal(in, out);
         }
-        final NativeAesGcm cipher = Objects.requireNonNull(openSsl);
+        state = mode == Cipher.ENCRYPT_MODE ? State.SPENT : State.INITIALISED;
+        final NativeAesGcm cipher = openSsl();
+        if (cipher == null) {
+            return interim().doFinal(in, out);
+        }
         final byte[] text = TEXT.get();
         in.get(text, 0, length);
         if (mode == Cipher.ENCRYPT_MODE) {
-            state = State.SPENT;
             cipher.encrypt(nonce, header, text, length, text);
-        } else {
-            state = State.INITIALISED;
-            if (!cipher.decrypt(nonce, header, text, length, text)) {
-                throw new AEADBadTagException("Tag mismatch");
-            }
+        } else if (!cipher.decrypt(nonce, header, text, length, text)) {
+            throw new AEADBadTagException("Tag mismatch");
         }
         out.put(text, 0, outLength);
         return outLength;
+    }
+
+    /** Returns OpenSSL's cipher for the key, or null while that library is not chosen. */
+    private @Nullable NativeAesGcm openSsl() {
+        if (openSsl == null && ciphers.get() == CipherLibrary.OPENSSL) {
+            final byte[] bytes = Objects.requireNonNull(key).getEncoded();
+            openSsl = new NativeAesGcm(bytes);
+            Arrays.fill(bytes, (byte) 0);
+            interim = null;
+        }
+        return openSsl;
+    }
+
+    /** Returns the JDK's cipher, prepared for the current record only. */
+    private Cipher interim() {
+        try {
+            if (interim == null) {
+                interim = Cipher.getInstance(TlsCiphers.TRANSFORMATION, TlsCiphers.JDK_PROVIDER);
+            }
+            interim.init(mode, key, new GCMParameterSpec(Aead.TAG_LENGTH * Byte.SIZE, nonce));
+        } catch (final GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+        interim.updateAAD(header);
+        return interim;
     }
 
     // Everything else

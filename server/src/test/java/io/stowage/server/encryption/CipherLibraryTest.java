@@ -9,6 +9,7 @@ import io.stowage.probe.linux.NativeAesGcm;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,18 @@ class CipherLibraryTest {
     @Test
     void shouldPreferOpenSsl() {
         assertThat(CipherLibrary.best()).isEqualTo(CipherLibrary.OPENSSL);
+    }
+
+    @Test
+    void shouldChangeTheLibraryOfAKeyInUse() {
+        final AtomicReference<CipherLibrary> chosen = new AtomicReference<>(CipherLibrary.JDK);
+        final Aead switching = new SwitchingAead(key, chosen::get);
+        final Aead jdk = CipherLibrary.JDK.newCipher(key);
+        final byte[] plain = bytes(40);
+
+        assertThat(encrypt(switching, 1, plain)).isEqualTo(encrypt(jdk, 1, plain));
+        chosen.set(CipherLibrary.OPENSSL);
+        assertThat(encrypt(switching, 2, plain)).isEqualTo(encrypt(jdk, 2, plain));
     }
 
     @Test
@@ -107,7 +120,9 @@ class CipherLibraryTest {
     @Test
     void shouldAllocateNothingForAMessage() {
         final int messages = 5_000;
-        final Aead cipher = CipherLibrary.OPENSSL.newCipher(key);
+        final AtomicReference<CipherLibrary> chosen = new AtomicReference<>(CipherLibrary.JDK);
+        final Aead cipher = new SwitchingAead(key, chosen::get);
+        chosen.set(CipherLibrary.OPENSSL);
         exchange(cipher, messages);
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();

@@ -41,6 +41,7 @@ class TlsRecordCipherTest {
     private final Random random = new Random(7);
     private final SecretKey key = new SecretKeySpec(bytes(32), "AES");
     private final byte[] header = bytes(5);
+    private CipherLibrary library = CipherLibrary.OPENSSL;
 
     @TempDir
     private Path directory;
@@ -65,8 +66,8 @@ class TlsRecordCipherTest {
         return new GCMParameterSpec(128, ByteBuffer.allocate(12).putInt(number).array());
     }
 
-    private static Cipher ours() throws GeneralSecurityException {
-        return Cipher.getInstance(TlsCiphers.TRANSFORMATION, new TlsCiphers.OpenSslProvider());
+    private Cipher ours() throws GeneralSecurityException {
+        return Cipher.getInstance(TlsCiphers.TRANSFORMATION, new TlsCiphers.OpenSslProvider(() -> library));
     }
 
     private byte[] expected(final SecretKey with, final int number, final byte[] plain)
@@ -89,6 +90,24 @@ class TlsRecordCipherTest {
         assertThat(out.position()).isEqualTo(3 + result.length);
         out.get(3, result);
         return result;
+    }
+
+    @Test
+    void shouldChangeToOpenSslBetweenRecords() throws GeneralSecurityException {
+        final Cipher encrypting = ours();
+        final Cipher decrypting = ours();
+        for (int number = 0; number < 4; number++) {
+            library = number < 2 ? CipherLibrary.JDK : CipherLibrary.OPENSSL;
+            final int current = number;
+            final byte[] plain = bytes(100);
+            final byte[] encrypted = record(encrypting, Cipher.ENCRYPT_MODE, key, number, plain);
+
+            assertThat(encrypted).isEqualTo(expected(key, number, plain));
+            assertThatThrownBy(() -> record(decrypting, Cipher.DECRYPT_MODE, key, current + 1, encrypted))
+                    .isInstanceOf(AEADBadTagException.class);
+            assertThat(record(decrypting, Cipher.DECRYPT_MODE, key, number, encrypted))
+                    .isEqualTo(plain);
+        }
     }
 
     @ParameterizedTest
@@ -163,7 +182,7 @@ class TlsRecordCipherTest {
         final SSLContext context = new TlsFiles(authority.ca(), issued.certificate(), issued.key()).read();
         final long withJdk = allocatedBy(context);
 
-        TlsCiphers.install();
+        TlsCiphers.install(CipherLibrary::best);
 
         assertThat(allocatedBy(context)).isLessThan(withJdk / 2);
     }
