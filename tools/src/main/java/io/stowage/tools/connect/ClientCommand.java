@@ -33,6 +33,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         check();
         try (ServerConnection connection = open()) {
             opened = connection;
+            prepare(connection);
             try (BlockingOperator operator = connect.operator(connection)) {
                 return run(operator);
             } catch (final NoAnswerException e) {
@@ -64,6 +65,9 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     /** Validates the arguments before connecting. */
     protected void check() {}
+
+    /** May start background work that overlaps with the opening of the session. */
+    protected void prepare(final ServerConnection connection) {}
 
     /** Runs the command and returns its exit code. */
     protected abstract int run(BlockingOperator operator);

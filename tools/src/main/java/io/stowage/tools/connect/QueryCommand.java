@@ -4,6 +4,8 @@ import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.MemberRow;
+import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.connect.TlsPreload;
 import io.stowage.common.text.Page;
 import io.stowage.server.health.Observation;
 import io.stowage.tools.cli.OutputOptions;
@@ -40,6 +42,13 @@ public abstract class QueryCommand extends ClientCommand {
         try (PastState state = at.open(connectOptions())) {
             past = state;
             return query(state.queries());
+        }
+    }
+
+    @Override
+    protected final void prepare(final ServerConnection connection) {
+        if (connection.isTls()) {
+            TlsPreload.startParser();
         }
     }
 

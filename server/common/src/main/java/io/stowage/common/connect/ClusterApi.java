@@ -86,6 +86,9 @@ public final class ClusterApi {
         this.timeout = Duration.ofNanos(timeoutNs);
     }
 
+    /** Only makes the JVM initialise this class, and with it the parser. */
+    static void initialise() {}
+
     /**
      * Asks the listed servers which members they can reach.
      *

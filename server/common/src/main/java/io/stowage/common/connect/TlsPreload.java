@@ -22,13 +22,20 @@ public final class TlsPreload {
         }
     }
 
+    /**
+     * Does the same for the JSON parser of {@link ClusterApi}. It is separate, because most commands need none, and the
+     * servers' class cache would include it.
+     */
+    public static void startParser() {
+        Thread.ofPlatform().daemon().name("stowage-json-preload").start(ClusterApi::initialise);
+    }
+
     private static void load() {
         try {
             SSLContext.getInstance(TlsFiles.VERSION);
             // The check of a server's name reads the JDK's list of public CAs, whichever CA the client trusts.
             Class.forName("sun.security.util.AnchorCertificates");
             IDN.toASCII("localhost");
-            Class.forName(ClusterApi.class.getName());
         } catch (final GeneralSecurityException | ClassNotFoundException otherJdk) {
             // The connection initialises the rest, and reports what it lacks.
         }
