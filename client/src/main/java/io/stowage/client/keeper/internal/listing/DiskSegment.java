@@ -52,6 +52,11 @@ public record DiskSegment(long extent, int chunk, @Nullable Tier tier, long gene
         return shard != NO_SHARD && entry.kind().dataShards() > 0 && shard != entry.indexOf(chunk);
     }
 
+    /** Returns whether both have a shard index, and these differ. */
+    public boolean isOtherShard(final DiskSegment expected) {
+        return shard != NO_SHARD && expected.shard != NO_SHARD && shard != expected.shard;
+    }
+
     /** Returns whether its listed shard index does not exist in this kind. */
     public boolean contradicts(final ExtentKind kind) {
         return shard >= (kind.dataShards() == 0 ? 1 : kind.segments());

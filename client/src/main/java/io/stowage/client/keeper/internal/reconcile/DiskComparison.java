@@ -15,7 +15,6 @@ import io.stowage.client.keeper.internal.table.TableChange;
 import io.stowage.client.keeper.internal.trust.Fencing;
 import io.stowage.codecs.ApplicationCall;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -53,20 +52,6 @@ public final class DiskComparison {
         FAILED
     }
 
-    /**
-     * A page of sorted extent ids, with their table entries from before the listing. An entry is null if no segment is
-     * expected on the disk, or once it has been found.
-     */
-    private static final class Expected {
-        private final long[] ids;
-        private final @Nullable Extent[] extents;
-
-        private Expected(final long[] ids, final @Nullable Extent[] extents) {
-            this.ids = ids;
-            this.extents = extents;
-        }
-    }
-
     /** A stale mark that is to be made, and the number of expected segments that it accounts for. */
     private record Mark(long extent, Supplier<@Nullable TableChange> start, int missing) {}
 
@@ -80,8 +65,8 @@ public final class DiskComparison {
     private final long began;
     private final ExtentsByChunk.Walk walk;
 
-    /** The pages of expected extents, keyed by their first id. */
-    private final NavigableMap<Long, Expected> expected = new TreeMap<>();
+    /** The pages of expected segments, keyed by their first extent id. */
+    private final NavigableMap<Long, ExpectedSegments> expected = new TreeMap<>();
 
     /** The listed segments without an extent, for which the table has yet to answer whether that was deleted. */
     private final Queue<DiskSegment> awaitingLookup = new ArrayDeque<>();
@@ -208,18 +193,18 @@ public final class DiskComparison {
 
     private int readTable(final long nowNs) {
         final long[] ids = walk.next();
-        final @Nullable Extent[] extents = new Extent[ids.length];
+        final ExpectedSegments page = new ExpectedSegments(chunk.id(), ids);
         boolean isAnyExpected = false;
         for (int i = 0; i < ids.length; i++) {
             final Extent extent = lookUpOrSkip(ids[i]);
             if (extent != null && Extents.isCurrentOn(extent, chunk.id())) {
-                extents[i] = extent;
+                page.expect(i, extent);
                 isAnyExpected = true;
                 unconfirmed += extent.generation() > 0 ? 1 : 0;
             }
         }
         if (isAnyExpected) {
-            expected.put(ids[0], new Expected(ids, extents));
+            expected.put(ids[0], page);
         }
         if (!walk.hasNext()) {
             phase = Phase.AWAIT_LISTING;
@@ -267,7 +252,7 @@ public final class DiskComparison {
 
     private int compare(final DiskSegment segment, final long nowNs) {
         final boolean hasOwnId = segment.chunk() == chunk.id();
-        final Extent before = hasOwnId ? markFound(segment) : null;
+        final DiskSegment before = hasOwnId ? markFound(segment) : null;
         final Extent extent = table.extent(segment.extent());
         if (hasOwnId && extent != null && segment.isCurrentIn(extent)) {
             return before == null ? 1 : checkCurrent(segment, before, extent, nowNs);
@@ -280,7 +265,8 @@ public final class DiskComparison {
     }
 
     /** Checks a segment that the table had as current both before and after the listing. */
-    private int checkCurrent(final DiskSegment segment, final Extent before, final Extent extent, final long nowNs) {
+    private int checkCurrent(
+            final DiskSegment segment, final DiskSegment before, final Extent extent, final long nowNs) {
         final boolean isWrongShard = segment.generation() >= before.generation()
                 && segment.isOtherShard(before)
                 && segment.isOtherShard(extent);
@@ -293,35 +279,39 @@ public final class DiskComparison {
         return SAVE_WORK;
     }
 
-    /** Ticks off an expected segment unless it is outdated. Returns its extent from before the listing, or null. */
-    private @Nullable Extent markFound(final DiskSegment segment) {
-        final Map.Entry<Long, Expected> page = expected.floorEntry(segment.extent());
-        final int at = page == null ? -1 : Arrays.binarySearch(page.getValue().ids, segment.extent());
-        final Extent before = page == null || at < 0 ? null : page.getValue().extents[at];
-        if (page == null || before == null || !segment.belongsTo(before)) {
+    /** Ticks off an expected segment unless the listed one is outdated. Returns the expected one, or null. */
+    private @Nullable DiskSegment markFound(final DiskSegment segment) {
+        final Map.Entry<Long, ExpectedSegments> entry = expected.floorEntry(segment.extent());
+        if (entry == null) {
+            return null;
+        }
+        final ExpectedSegments page = entry.getValue();
+        final int at = page.indexOf(segment.extent());
+        final DiskSegment before = at < 0 ? null : page.get(at);
+        if (before == null || (segment.tier() != null && segment.tier() != before.tier())) {
             return null;
         }
         if (segment.generation() >= before.generation()) {
-            page.getValue().extents[at] = null;
+            page.tickOff(at);
             unconfirmed -= before.generation() > 0 ? 1 : 0;
         }
         return before;
     }
 
     private int markMissing(final long nowNs) {
-        final Map.Entry<Long, Expected> page = expected.firstEntry();
-        if (page == null) {
+        final Map.Entry<Long, ExpectedSegments> entry = expected.firstEntry();
+        if (entry == null) {
             if (pendingMarks > 0) {
                 return 0;
             }
             phase = Phase.DONE;
             return 1;
         }
-        final @Nullable Extent[] extents = page.getValue().extents;
-        while (marked < extents.length) {
-            final Extent before = extents[marked++];
+        final ExpectedSegments page = entry.getValue();
+        while (marked < page.size()) {
+            final DiskSegment before = page.get(marked++);
             if (before != null && before.generation() > 0) {
-                mark(new Mark(before.id(), () -> review.onMissing(chunk.id(), before, began, nowNs), 1));
+                mark(new Mark(before.extent(), () -> review.onMissing(chunk.id(), before, began, nowNs), 1));
                 return SAVE_WORK;
             }
         }

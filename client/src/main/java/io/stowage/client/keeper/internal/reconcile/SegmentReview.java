@@ -95,7 +95,11 @@ public final class SegmentReview {
 
     /** Handles a listed segment that the table had as current both before and after the listing, with the right shard. */
     void onCurrent(
-            final DiskSegment segment, final Extent before, final Extent extent, final long began, final long nowNs) {
+            final DiskSegment segment,
+            final DiskSegment before,
+            final Extent extent,
+            final long began,
+            final long nowNs) {
         if (segment.generation() < before.generation()) {
             listings.onStray(segment.chunk(), segment, began);
         } else if (before.generation() == extent.generation()) {
@@ -122,11 +126,11 @@ public final class SegmentReview {
      * extent cannot spare it.
      */
     @Nullable
-    TableChange onMissing(final int chunk, final Extent before, final long began, final long nowNs) {
-        final Extent extent = table.extent(before.id());
+    TableChange onMissing(final int chunk, final DiskSegment before, final long began, final long nowNs) {
+        final Extent extent = table.extent(before.extent());
         if (extent == null
                 || !Extents.isCurrentOn(extent, chunk)
-                || extent.kind().tier() != before.kind().tier()) {
+                || extent.kind().tier() != before.tier()) {
             return TableChange.NEEDLESS;
         }
         listings.onMissing(extent.id(), chunk, began);
