@@ -26,7 +26,7 @@ final class CommitBatch {
 
     /**
      * A position that comes this long after the last is sent at once. A batch would save little. But if the leader ended
-     * meanwhile, the followers would have to replay the entry from their archives, which prolongs the election.
+     * meanwhile, its followers would not know that the entry is committed. Such failovers took 80 ms longer.
      */
     static final long MAX_GAP_NS = TimeUnit.MILLISECONDS.toNanos(3);
 

@@ -8,10 +8,11 @@ import org.junit.jupiter.api.Test;
 
 class CipherChoiceTest {
     private final List<Runnable> loads = new ArrayList<>();
+    private long nowNs;
 
     @Test
     void shouldLoadOnceAndOnlyAfterRealTraffic() {
-        final CipherChoice choice = new CipherChoice(loads::add);
+        final CipherChoice choice = new CipherChoice(loads::add, () -> nowNs);
 
         send(choice, CipherChoice.MESSAGES_BEFORE_LOADING - 1);
         assertThat(loads).isEmpty();
@@ -24,11 +25,27 @@ class CipherChoiceTest {
     }
 
     @Test
+    void shouldNotLoadForTheHeartbeatsOfAnIdleMember() {
+        final CipherChoice choice = new CipherChoice(loads::add, () -> nowNs);
+
+        for (int round = 0; round < 3; round++) {
+            nowNs += CipherChoice.WINDOW_NS + 1;
+            send(choice, CipherChoice.MESSAGES_BEFORE_LOADING);
+        }
+        assertThat(loads).isEmpty();
+
+        send(choice, CipherChoice.MESSAGES_BEFORE_LOADING);
+        assertThat(loads).hasSize(1);
+    }
+
+    @Test
     void shouldTryAgainIfNoThreadCanBeStarted() {
-        final CipherChoice choice = new CipherChoice(load -> {
-            loads.add(load);
-            throw new OutOfMemoryError("unable to create native thread");
-        });
+        final CipherChoice choice = new CipherChoice(
+                load -> {
+                    loads.add(load);
+                    throw new OutOfMemoryError("unable to create native thread");
+                },
+                () -> nowNs);
 
         send(choice, 2 * CipherChoice.MESSAGES_BEFORE_LOADING);
 
