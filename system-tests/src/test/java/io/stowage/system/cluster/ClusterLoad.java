@@ -1,5 +1,6 @@
 package io.stowage.system.cluster;
 
+import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
 import io.stowage.system.fixture.MemberFleet;
@@ -10,6 +11,7 @@ import io.stowage.system.standalone.CrashCampaign;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Runs a light allocation load over one session with a cluster, and records the acknowledged requests so that they can
@@ -22,6 +24,7 @@ public final class ClusterLoad implements AutoCloseable {
     private final MemberFleet fleet;
     private final FaultClients clients;
     private final Random random;
+    private final Supplier<SessionContext> sessions;
     private final AcknowledgedSpace space = new AcknowledgedSpace();
     private ReservationLoad load;
     private int acknowledgedBefore;
@@ -31,6 +34,16 @@ public final class ClusterLoad implements AutoCloseable {
      * requests.
      */
     public ClusterLoad(final MemberFleet fleet, final FaultClients clients, final Random random) {
+        this(fleet, clients, random, () -> clients.session(fleet.channel(), Role.OPERATOR));
+    }
+
+    /** The same, but the allocation requests go through the operator's sessions that {@code sessions} describes. */
+    public ClusterLoad(
+            final MemberFleet fleet,
+            final FaultClients clients,
+            final Random random,
+            final Supplier<SessionContext> sessions) {
+        this.sessions = sessions;
         this.fleet = fleet;
         this.clients = clients;
         this.random = random;
@@ -46,8 +59,7 @@ public final class ClusterLoad implements AutoCloseable {
     }
 
     private ReservationLoad open() {
-        return new ReservationLoad(
-                clients.session(fleet.channel(), Role.OPERATOR), random, space, CrashCampaign.EMS, 1);
+        return new ReservationLoad(sessions.get(), random, space, CrashCampaign.EMS, 1);
     }
 
     /** Runs the load until {@code more} further replies have arrived. */

@@ -2,6 +2,10 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.SessionContext;
+import io.stowage.client.TlsConnector;
+import io.stowage.client.TlsFiles;
+import io.stowage.codecs.Role;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.system.cluster.ClusterLoad;
 import io.stowage.system.fixture.MemberFleet;
@@ -9,10 +13,14 @@ import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ReleasedProgram;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.load.FaultClients;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(1_200)
 class EncryptionUpgradeIT {
+    private static final int MAX_ROUNDS = 300;
+
     @TempDir
     private Path scratch;
 
@@ -74,17 +84,19 @@ class EncryptionUpgradeIT {
     }
 
     @Test
-    void shouldUpgradeAnEncryptedClusterOfTheLastRelease() {
+    void shouldUpgradeAnEncryptedClusterOfTheLastRelease() throws IOException {
         final Program released = ReleasedProgram.V0_7.build();
         try (MemberFleet fleet =
                 MemberFleet.secure(released, released, scratch.resolve("files"), "cluster.election-timeout=5s")) {
             try (FaultClients clients = new FaultClients();
-                    ClusterLoad load = new ClusterLoad(fleet, clients, new Random(1))) {
+                    ClusterLoad load = new ClusterLoad(fleet, clients, new Random(1), () -> overTls(fleet))) {
                 fleet.awaitCaughtUp();
                 // The leader is second, so that members of both versions elect its successor.
                 final int leader = fleet.awaitLeader();
                 for (final int offset : new int[] {1, 0, 2}) {
-                    restart(fleet, load, (leader + offset) % fleet.size(), "required");
+                    final int member = (leader + offset) % fleet.size();
+                    restart(fleet, load, member, "required");
+                    runUntilOpenSslIsUsed(load, fleet.process(member));
                 }
 
                 assertThat(fleet.awaitFeatureLevel(true)).isEqualTo(FeatureLevel.NEWEST);
@@ -94,6 +106,35 @@ class EncryptionUpgradeIT {
             }
             fleet.stop();
             fleet.compareHistories();
+        }
+    }
+
+    private static SessionContext overTls(final MemberFleet fleet) {
+        final Path files = fleet.root().resolve("clients/operator");
+        return new SessionContext()
+                .channel(IntStream.range(0, fleet.size())
+                        .mapToObj(member -> "localhost:" + fleet.tlsPort(member))
+                        .collect(Collectors.joining(",", "tls:", "")))
+                .tls(new TlsConnector(new TlsFiles(
+                        files.resolve("ca.crt"), files.resolve("client.crt"), files.resolve("client.key"))))
+                .role(Role.OPERATOR)
+                .errorHandler(expected -> {});
+    }
+
+    /** Only a busy member changes to OpenSSL, while the released ones keep the JDK's cipher. */
+    private static void runUntilOpenSslIsUsed(final ClusterLoad load, final ServerProcess member) throws IOException {
+        final Path mappings = Path.of("/proc", String.valueOf(member.pid()), "maps");
+        for (int round = 0; !Files.readString(mappings).contains("/libcrypto.so"); round++) {
+            assertThat(round).as("rounds without OpenSSL").isLessThan(MAX_ROUNDS);
+            runLoneRequests(load);
+        }
+        runLoneRequests(load);
+    }
+
+    /** Requests in a batch would share their datagrams, which is what a member counts. */
+    private static void runLoneRequests(final ClusterLoad load) {
+        for (int i = 0; i < 1_000; i++) {
+            load.runRequests(1);
         }
     }
 
