@@ -11,15 +11,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores each volume in a property of the extent table: {@code volume.ID = NAME BYTES TYPE NODE VERSION}. A deletion
- * renames it to {@code deleted.ID}. Only this tombstone permits deleting data, so an incomplete catalog destroys nothing.
+ * Stores each volume in a property of the extent table: {@code volume.ID = NAME BYTES TYPE NODE VERSION [POOL]}. A
+ * deletion renames it to {@code deleted.ID}. Only this tombstone permits deleting data, so an incomplete catalog
+ * destroys nothing.
  */
 record Catalog(Map<String, String> properties, Store store) {
     private static final String PREFIX = "volume.";
     private static final String DELETED = "deleted.";
     private static final String EXTENT_SIZE = "extent-bytes=" + Volume.EXTENT_BYTES;
     private static final Pattern LINE =
-            Pattern.compile("((?:volume|deleted)\\.\\d+)=([\\w.-]+ \\d+ (THIN|THICK|TIERED|PINNED)( \\d+){1,2})");
+            Pattern.compile("((?:volume|deleted)\\.\\d+)=([\\w.-]+ \\d+ (THIN|THICK|TIERED|PINNED)( \\d+){1,3})");
 
     /** Sets a property, or removes it if the value is null. */
     interface Store {
@@ -38,7 +39,9 @@ record Catalog(Map<String, String> properties, Store store) {
             if (contains(id)) {
                 final String[] words = value.split(" ", -1);
                 final String name = volumes.containsKey(words[0]) ? key : words[0];
-                volumes.put(name, new Volume(id, name, Long.parseLong(words[1]), VolumeType.valueOf(words[2])));
+                volumes.put(
+                        name,
+                        new Volume(id, name, Long.parseLong(words[1]), VolumeType.valueOf(words[2]), pool(words)));
             }
         });
         return volumes;
@@ -66,14 +69,15 @@ record Catalog(Map<String, String> properties, Store store) {
                 .getOrDefault((wasDeleted(volume) ? DELETED : PREFIX) + volume, "")
                 .split(" ", -1);
         return words.length > 1
-                ? VolumeType.valueOf(words[2]).policy().attachedTo(Integer.parseInt(words[3]))
+                ? VolumeType.valueOf(words[2]).policy(pool(words)).attachedTo(Integer.parseInt(words[3]))
                 : ExtentPolicy.NONE;
     }
 
     void save(final Volume volume, final int node) throws IOException {
         final String key = PREFIX + volume.id();
         final long version = version(properties.get(key)) + 1;
-        store.set(key, volume.name() + " " + volume.bytes() + " " + volume.type() + " " + node + " " + version);
+        final String pool = volume.pool() == Volume.DEFAULT_POOL ? "" : " " + volume.pool();
+        store.set(key, volume.name() + " " + volume.bytes() + " " + volume.type() + " " + node + " " + version + pool);
     }
 
     void delete(final long volume) throws IOException {
@@ -101,6 +105,10 @@ record Catalog(Map<String, String> properties, Store store) {
                 store.set(line.group(1), line.group(2));
             }
         }
+    }
+
+    private static int pool(final String[] words) {
+        return words.length > 5 ? Integer.parseInt(words[5]) : Volume.DEFAULT_POOL;
     }
 
     /** Returns 0 for a record of release 0.5, which has no version. */

@@ -22,6 +22,11 @@ enum Layout {
         this.kind = kind;
     }
 
+    ExtentKind kindIn(final int pool) {
+        return new ExtentKind(
+                kind.spaceClass(), kind.segmentBytes(), kind.segments(), kind.dataShards(), pool, kind.priority());
+    }
+
     static boolean isThick(final ExtentKind kind) {
         return SpaceClass.provision(kind.spaceClass()) == Provision.THICK;
     }

@@ -15,7 +15,8 @@ import java.nio.file.Path;
  * The storage daemon of one disk. It registers with Stowage as a chunk, and serves segments to the volume service over
  * HTTP ({@link SegmentRequests}). It is unaware of replication.
  *
- * <p>{@code -DfastTier=SIZE} adds a PERFORMANCE tier in the subdirectory {@code fast}.
+ * <p>{@code -DfastTier=SIZE} adds a PERFORMANCE tier in the subdirectory {@code fast}. A disk stays in the pool
+ * in which it first registers.
  */
 public final class StorageDaemon implements AutoCloseable {
     private final Path directory;
@@ -37,9 +38,12 @@ public final class StorageDaemon implements AutoCloseable {
         disk.awaitDisk();
         final int port = Integer.parseInt(args[6]);
         final String rack = args.length > 7 ? args[7] : "rack-1";
+        final String pool = args.length > 8 ? args[8] : "";
         client = ChunkClient.connect(new ChunkClient.Context()
                 .session(Sessions.to(args[0], args[1]))
-                .registration(ChunkRegistration.of(args[4], args[5], port).withLocation("zone-1", rack))
+                .registration(ChunkRegistration.of(args[4], args[5], port)
+                        .withLocation("zone-1", rack)
+                        .withPool(pool))
                 .directory(directory));
         chunk = client.chunk();
         http = Http.serve(args[5], port, new SegmentRequests(client, directory, capacityFiles, fastFiles));
@@ -51,8 +55,8 @@ public final class StorageDaemon implements AutoCloseable {
      * reported.
      */
     public static void main(final String... args) throws InterruptedException {
-        if (args.length != 7 && args.length != 8) {
-            System.err.println("usage: StorageDaemon CHANNEL SECRETS DIRECTORY SIZE NODE IP PORT [RACK]");
+        if (args.length < 7 || args.length > 9) {
+            System.err.println("usage: StorageDaemon CHANNEL SECRETS DIRECTORY SIZE NODE IP PORT [RACK [POOL]]");
             System.exit(2);
         }
         Errors.installUncaughtHandler();

@@ -35,7 +35,7 @@ public final class TableTool {
     private static final String USAGE = """
             usage: TableTool backup TABLE NEW-DIRECTORY
                    TableTool postgres TABLE JDBC-URL
-                   TableTool rebuild TABLE CHANNEL SECRETS ID [--apply] [--without CHUNK,...] [--volume ID/NAME/SIZE/TYPE]...
+                   TableTool rebuild TABLE CHANNEL SECRETS ID [--apply] [--without CHUNK,...] [--volume ID/NAME/SIZE/TYPE[/POOL]]...
                              [--confirm-kinds] [--confirm-surplus SEGMENTS]""";
 
     private final List<Integer> skippedChunks = new ArrayList<>();
@@ -59,9 +59,11 @@ public final class TableTool {
             } else if (option.equals("--without") && value.matches("\\d{1,9}(, ?\\d{1,9})*")) {
                 Stream.of(parts).map(Integer::valueOf).forEach(skippedChunks::add);
             } else if (option.equals("--volume")
-                    && value.matches("(?i)\\d{1,13}(/[^/,]+){2}/(thin|thick|tiered|pinned)")) {
+                    && value.matches("(?i)\\d{1,13}(/[^/,]+){2}/(thin|thick|tiered|pinned)(/\\d{1,9})?")) {
                 final VolumeType type = VolumeType.valueOf(parts[3].toUpperCase(Locale.ROOT));
-                declaredVolumes.add(new Volume(Long.parseLong(parts[0]), parts[1], Volume.parseSize(parts[2]), type));
+                final int pool = parts.length > 4 ? Integer.parseInt(parts[4]) : Volume.DEFAULT_POOL;
+                declaredVolumes.add(
+                        new Volume(Long.parseLong(parts[0]), parts[1], Volume.parseSize(parts[2]), type, pool));
             } else {
                 throw new IllegalArgumentException("invalid option: " + option + " " + value + "\n" + USAGE);
             }

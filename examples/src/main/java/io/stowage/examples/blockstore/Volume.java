@@ -8,8 +8,10 @@ import java.util.regex.Pattern;
  * A virtual disk. An extent's ID combines the volume's ID with the extent's index in the volume.
  *
  * @param id the creation time in epoch milliseconds, so that no ID is reused.
+ * @param pool the ID of the pool that holds its extents, or {@link #DEFAULT_POOL}.
  */
-record Volume(long id, String name, long bytes, VolumeType type) {
+record Volume(long id, String name, long bytes, VolumeType type, int pool) {
+    static final int DEFAULT_POOL = 0;
     static final int EXTENT_BYTES = Integer.getInteger("extentMiB", 4) << 20;
 
     private static final int INDEX_BITS = 20;
@@ -22,6 +24,10 @@ record Volume(long id, String name, long bytes, VolumeType type) {
         if (bytes < 1 || bytes > (long) EXTENT_BYTES << INDEX_BITS) {
             throw new IllegalArgumentException("the size must be from 1M to 4T");
         }
+    }
+
+    Volume(final long id, final String name, final long bytes, final VolumeType type) {
+        this(id, name, bytes, type, DEFAULT_POOL);
     }
 
     static long volumeOf(final long extent) {
@@ -38,7 +44,7 @@ record Volume(long id, String name, long bytes, VolumeType type) {
 
     @Override
     public String toString() {
-        return name + " " + (bytes >> 20) + "M " + type;
+        return name + " " + (bytes >> 20) + "M " + type + (pool == DEFAULT_POOL ? "" : " in pool " + pool);
     }
 
     long extentAt(final long offset) {

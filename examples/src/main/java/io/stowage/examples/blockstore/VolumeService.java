@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  *  PUT    /NAME/10G         creates a thin volume
  *  PUT    /NAME/10G/thick   creates a thick volume, and streams the progress
  *  PUT    /NAME/10G/tiered  or pinned: see {@link VolumeType}
+ *  PUT    /NAME/10G?pool=2  creates a volume of any type in the pool with that ID
  *  PUT    /NAME/node/3      attaches the volume to the node with that ID; 0 detaches it
  *  DELETE /NAME
  *  POST   /salvage/EXTENT   makes a lost extent readable from its newest remaining segments
@@ -105,7 +106,8 @@ public final class VolumeService {
             }
             volumes.attach(words[0], Integer.parseInt(words[2]));
         } else if (method.equals("PUT") && words.length > 1 && type.matches("THIN|THICK|TIERED|PINNED")) {
-            final Volume volume = volumes.create(words[0], Volume.parseSize(words[1]), VolumeType.valueOf(type));
+            final Volume volume =
+                    volumes.create(words[0], Volume.parseSize(words[1]), VolumeType.valueOf(type), pool(request));
             if (volume.type().isPreallocated()) {
                 fill(volumes, volume, request);
             }
@@ -115,9 +117,20 @@ public final class VolumeService {
             volumes.delete(words[0]);
         } else if (!method.equals("GET")) {
             throw new IllegalArgumentException(
-                    "use PUT /NAME/10G, PUT /NAME/10G/thick (or tiered, or pinned), PUT /NAME/node/3, DELETE /NAME, POST /salvage/EXTENT or GET /");
+                    "use PUT /NAME/10G, PUT /NAME/10G/thick (or tiered, or pinned), PUT /NAME/10G?pool=2, PUT /NAME/node/3, DELETE /NAME, POST /salvage/EXTENT or GET /");
         }
         return Http.text(volumes.describe());
+    }
+
+    private static int pool(final HttpExchange request) {
+        final String query = request.getRequestURI().getQuery();
+        if (query == null || query.isEmpty()) {
+            return Volume.DEFAULT_POOL;
+        }
+        if (!query.matches("(?i)pool=\\d{1,9}")) {
+            throw new IllegalArgumentException("name a pool by its id, as in /NAME/10G?pool=2, not '" + query + "'");
+        }
+        return Integer.parseInt(query.substring("pool=".length()));
     }
 
     /**

@@ -13,12 +13,12 @@ enum VolumeType {
     /** Like a thick volume, but always in the fast tier. */
     PINNED;
 
-    ExtentPolicy policy() {
+    ExtentPolicy policy(final int pool) {
         return switch (this) {
-            case THIN -> ExtentPolicy.of(Layout.THIN.kind);
-            case THICK -> ExtentPolicy.of(Layout.THICK.kind);
-            case TIERED -> ExtentPolicy.tiered(Layout.FAST.kind, Layout.CODED.kind);
-            case PINNED -> ExtentPolicy.of(Layout.PINNED.kind);
+            case THIN -> ExtentPolicy.of(Layout.THIN.kindIn(pool));
+            case THICK -> ExtentPolicy.of(Layout.THICK.kindIn(pool));
+            case TIERED -> ExtentPolicy.tiered(Layout.FAST.kindIn(pool), Layout.CODED.kindIn(pool));
+            case PINNED -> ExtentPolicy.of(Layout.PINNED.kindIn(pool));
         };
     }
 

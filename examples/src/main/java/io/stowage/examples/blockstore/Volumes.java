@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,20 +140,28 @@ final class Volumes implements AutoCloseable {
         return ids.isEmpty() ? "" : state + " extents: " + ids + "\n";
     }
 
+    /** Creates a volume in the default pool. */
+    Volume create(final String name, final long bytes, final VolumeType type) throws IOException, InterruptedException {
+        return create(name, bytes, type, Volume.DEFAULT_POOL);
+    }
+
     /**
      * Creates a volume. A thin volume gets each extent with its first write. A thick one gets all extents now, and a
      * new one is deleted again if they do not fit. Repeating the call completes a creation that a crash interrupted.
      */
-    synchronized Volume create(final String name, final long bytes, final VolumeType type)
+    synchronized Volume create(final String name, final long bytes, final VolumeType type, final int pool)
             throws IOException, InterruptedException {
+        if (pool != Volume.DEFAULT_POOL && locations().noneMatch(location -> location.pool() == pool)) {
+            throw new IllegalArgumentException("no disk is in pool " + pool + "; 'stowage pool list' shows the ids");
+        }
         final boolean isNew = !catalog.volumes().containsKey(name);
         changeCatalog(() -> {
             if (!catalog.volumes().containsKey(name)) {
-                catalog.save(new Volume(catalog.unusedId(), name, bytes, type), 0);
+                catalog.save(new Volume(catalog.unusedId(), name, bytes, type, pool), 0);
             }
         });
         final Volume volume = volume(name);
-        if (volume.bytes() != bytes || volume.type() != type) {
+        if (volume.bytes() != bytes || volume.type() != type || volume.pool() != pool) {
             throw new IllegalStateException("there is another volume " + name + "; delete it first");
         }
         try {
@@ -176,12 +185,7 @@ final class Volumes implements AutoCloseable {
      */
     synchronized void attach(final String name, final int node) throws IOException, InterruptedException {
         final Volume volume = volume(name);
-        if (node != 0
-                && chunks.stream()
-                        .map(keeper::location)
-                        .filter(Objects::nonNull)
-                        .map(Location::node)
-                        .noneMatch(id -> id == node)) {
+        if (node != 0 && locations().noneMatch(location -> location.node() == node)) {
             throw new IllegalArgumentException("no disk is on node " + node + "; 'stowage node list' shows the ids");
         }
         changeCatalog(() -> {
@@ -190,6 +194,10 @@ final class Volumes implements AutoCloseable {
         });
         prefetch(volume);
         mirrorCatalog();
+    }
+
+    private Stream<Location> locations() {
+        return chunks.stream().map(keeper::location).filter(Objects::nonNull);
     }
 
     /**

@@ -30,6 +30,22 @@ class CatalogTest {
     }
 
     @Test
+    void shouldRestoreAVolumesPoolFromTheDaemonsCopy() throws IOException {
+        final Volume archived = new Volume(2, "archived", 4096, VolumeType.TIERED, 7);
+        catalog.save(archived, 0);
+        catalog.save(archived, 3);
+        final String copy = catalog.export();
+
+        properties.clear();
+        catalog.merge(copy);
+
+        assertThat(catalog.volumes()).containsEntry("archived", archived);
+        assertThat(catalog.policy(2).performance().pool()).isEqualTo(7);
+        assertThat(catalog.policy(2).capacity().pool()).isEqualTo(7);
+        assertThat(catalog.policy(1).capacity().pool()).isEqualTo(Volume.DEFAULT_POOL);
+    }
+
+    @Test
     void shouldServeBothVolumesOfOneName() throws IOException {
         final Volume newer = new Volume(2, "disk", 4096, VolumeType.THIN);
         catalog.save(newer, 0);

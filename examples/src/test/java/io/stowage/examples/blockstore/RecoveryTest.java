@@ -75,8 +75,9 @@ class RecoveryTest {
         assertFails(forgotten, "is unknown");
         store.volumes().close();
 
-        rebuild("--volume", forgotten.id() + "/again/1M/thin", "--apply");
+        rebuild("--volume", forgotten.id() + "/again/1M/thin/1", "--apply");
         assertThat(store.restart().all()).containsOnlyKeys("coded", "again");
+        assertThat(store.volumes().describe()).contains("again 1M THIN in pool 1");
         assertThat(store.volumes().read(forgotten, 0, DATA.length)).isEqualTo(DATA);
     }
 

@@ -54,7 +54,8 @@ class TableUpgradeTest {
         final Catalog catalog = new Catalog(table);
         assertThat(catalog.volumes().values()).containsExactly(new Volume(2, "disk", 8192, VolumeType.TIERED));
         assertThat(catalog.contains(1)).isFalse();
-        assertThat(catalog.policy(2)).isEqualTo(VolumeType.TIERED.policy().attachedTo(3));
+        assertThat(catalog.policy(2))
+                .isEqualTo(VolumeType.TIERED.policy(Volume.DEFAULT_POOL).attachedTo(3));
         assertThat(table.extents()).containsExactly(CODED);
         assertThat(table.wasDeleted(1_048_576)).isTrue();
     }

@@ -53,6 +53,8 @@ class BlockStoreScriptIT {
                         .contains("disk 1024M THIN", "second 8M THICK");
                 assertThat(curl("PUT", controlUrl + "/third/lots")).contains("write a size as in 512M");
                 assertThat(curl("PUT", controlUrl + "/fourth/1T/thick")).contains("add space");
+                assertThat(curl("PUT", controlUrl + "/fourth/1G?pool=2")).contains("no disk is in pool 2");
+                assertThat(curl("PUT", controlUrl + "/fourth/1G?pool=hdd")).contains("name a pool by its id");
                 assertThat(curl("GET", controlUrl)).doesNotContain("fourth");
                 if (start == 2) {
                     assertThat(curl("GET", controlUrl))
