@@ -57,13 +57,14 @@ public final class BlockStore implements AutoCloseable {
         public final Path directory;
         private final int number;
         private final String rack;
+        private final String pool;
         private ServerProcess process;
 
-        private Daemon(final Path directory, final int number, final String rack, final ServerProcess process) {
+        private Daemon(final Path directory, final int number, final String rack, final String pool) {
             this.directory = directory;
             this.number = number;
             this.rack = rack;
-            this.process = process;
+            this.pool = pool;
         }
 
         int chunk() {
@@ -76,6 +77,14 @@ public final class BlockStore implements AutoCloseable {
 
         public String node() {
             return "node" + number;
+        }
+
+        String pool() {
+            return pool;
+        }
+
+        ServerProcess process() {
+            return process;
         }
 
         public void kill() {
@@ -184,12 +193,23 @@ public final class BlockStore implements AutoCloseable {
     }
 
     public void addNode(final String rack) {
-        final Path directory = root.resolve("disk" + ++nodes);
-        daemons.add(new Daemon(directory, nodes, rack, startDaemon(directory, nodes, rack)));
+        addNode(rack, "");
+    }
+
+    /** The empty name stands for the default pool. */
+    void addNodeToPool(final String pool) {
+        addNode("rack-1", pool);
+    }
+
+    private void addNode(final String rack, final String pool) {
+        nodes++;
+        final Daemon daemon = new Daemon(root.resolve("disk" + nodes), nodes, rack, pool);
+        daemon.process = startDaemon(daemon);
+        daemons.add(daemon);
     }
 
     public void restart(final Daemon daemon) {
-        daemon.process = startDaemon(daemon.directory, daemon.number, daemon.rack);
+        daemon.process = startDaemon(daemon);
     }
 
     public void killVolumeService() {
@@ -207,17 +227,18 @@ public final class BlockStore implements AutoCloseable {
         restartVolumeService();
     }
 
-    private ServerProcess startDaemon(final Path directory, final int number, final String rack) {
+    private ServerProcess startDaemon(final Daemon daemon) {
         return start(
                 "StorageDaemon",
                 datagrams,
                 secrets("agent"),
-                directory.toString(),
+                daemon.directory.toString(),
                 diskSize,
-                "node" + number,
-                address(number),
+                daemon.node(),
+                address(daemon.number),
                 String.valueOf(port + 3),
-                rack);
+                daemon.rack,
+                daemon.pool);
     }
 
     private ServerProcess startVolumeService() {
@@ -395,6 +416,14 @@ public final class BlockStore implements AutoCloseable {
                         file -> file.getName().substring(file.getName().lastIndexOf('-') + 1),
                         TreeMap::new,
                         Collectors.toList()));
+    }
+
+    String poolOf(final File segment) {
+        return daemons.stream()
+                .filter(daemon -> segment.toPath().startsWith(daemon.directory))
+                .findAny()
+                .orElseThrow()
+                .pool();
     }
 
     /** Asserts that all replicas of each extent are identical. No writes may be in progress. */

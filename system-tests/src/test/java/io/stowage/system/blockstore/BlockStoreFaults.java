@@ -46,10 +46,20 @@ public final class BlockStoreFaults {
 
     private final BlockStore store;
     private final Runnable killServer;
+    private final Runnable killVolumeService;
+    private final List<Daemon> spared;
     private final Random random;
     private final Map<Kind, Integer> faultCounts = new EnumMap<>(Kind.class);
 
-    private BlockStoreFaults(final BlockStore store, final Runnable killServer, final long seed) {
+    /** Both kills also restart their process. No fault hits the {@code spared} daemons. */
+    BlockStoreFaults(
+            final BlockStore store,
+            final Runnable killServer,
+            final Runnable killVolumeService,
+            final List<Daemon> spared,
+            final long seed) {
+        this.killVolumeService = killVolumeService;
+        this.spared = spared;
         this.store = store;
         this.killServer = killServer;
         random = new Random(seed);
@@ -74,7 +84,11 @@ public final class BlockStoreFaults {
             throws IOException, InterruptedException, ExecutionException {
         final long seed = Long.getLong("tests.seed", System.nanoTime());
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
-        final BlockStoreFaults faults = new BlockStoreFaults(store, killServer, seed);
+        final Runnable killVolumeService = () -> {
+            store.killVolumeService();
+            store.restartVolumeService();
+        };
+        final BlockStoreFaults faults = new BlockStoreFaults(store, killServer, killVolumeService, List.of(), seed);
         final List<Kind> pending = new ArrayList<>(List.of(required));
         Collections.shuffle(pending, faults.random);
         try (VolumeWorkloads users = new VolumeWorkloads(scratch, store, seed)) {
@@ -97,19 +111,17 @@ public final class BlockStoreFaults {
         }
     }
 
-    private void inject(final Kind kind) {
+    void inject(final Kind kind) {
         faultCounts.merge(kind, 1, Integer::sum);
         final List<Daemon> used = store.daemons.stream()
-                .filter(each -> !each.files("thin", "thick").isEmpty())
+                .filter(each ->
+                        !spared.contains(each) && !each.files("thin", "thick").isEmpty())
                 .toList();
         final Daemon daemon = used.get(random.nextInt(used.size()));
         final String chunk = String.valueOf(daemon.chunk());
         switch (kind) {
             case SERVER_KILLED -> killServer.run();
-            case VOLUME_SERVICE_KILLED -> {
-                store.killVolumeService();
-                store.restartVolumeService();
-            }
+            case VOLUME_SERVICE_KILLED -> killVolumeService.run();
             case DAEMON_KILLED -> {
                 daemon.kill();
                 maybeInjectAnotherFault();
@@ -141,14 +153,14 @@ public final class BlockStoreFaults {
                 store.runCommand("chunk", "complete-removal", chunk, "--remove-node", "--yes");
                 daemon.kill();
                 store.daemons.remove(daemon);
-                store.addNode();
+                store.addNodeToPool(daemon.pool());
             }
             case NODE_TAKEN_AWAY -> {
                 killAndDeclareLost(daemon, chunk);
                 store.runCommand("chunk", "remove", chunk, "--yes");
                 store.runCommand("chunk", "complete-removal", chunk, "--remove-node", "--yes");
                 IoUtil.delete(daemon.directory.toFile(), false);
-                store.addNode();
+                store.addNodeToPool(daemon.pool());
             }
             case VOLUME_DELETED -> {
                 store.request("PUT", "/short-lived/12M/thick");

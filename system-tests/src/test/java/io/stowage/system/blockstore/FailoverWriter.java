@@ -2,6 +2,7 @@ package io.stowage.system.blockstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.system.fixture.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -22,6 +23,9 @@ final class FailoverWriter implements AutoCloseable {
 
     private static final long EXTENT_BYTES = 4 << 20;
     private static final int MAX_EXTENTS = 256;
+    /** Writes stay at the start of an extent, so that a thin one does not grow after its first write. */
+    private static final int BLOCKS_AT_START = 4;
+
     private static final long PACE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private interface Request {
@@ -29,6 +33,8 @@ final class FailoverWriter implements AutoCloseable {
     }
 
     private final String volume;
+    private final int maxExtents;
+    private final long blocksPerExtent;
     private final Random random;
     private final Map<Long, byte[]> acknowledged = new HashMap<>();
     private final AtomicLong writes = new AtomicLong();
@@ -38,10 +44,29 @@ final class FailoverWriter implements AutoCloseable {
     private volatile boolean isFinishing;
 
     FailoverWriter(final int port, final String volume, final long seed) throws IOException {
+        this(port, volume, MAX_EXTENTS, BLOCKS_AT_START, seed);
+    }
+
+    private FailoverWriter(
+            final int port, final String volume, final int maxExtents, final long blocksPerExtent, final long seed)
+            throws IOException {
+        this.maxExtents = maxExtents;
+        this.blocksPerExtent = blocksPerExtent;
         this.volume = volume;
         random = new Random(seed);
         client = new NbdClient(port, volume);
         running = CompletableFuture.runAsync(this::run, Thread.ofPlatform().daemon()::start);
+    }
+
+    /** Writes to the first extents of a thin volume, and to further ones only after {@link #allocateNext}. */
+    static FailoverWriter ofThinExtents(final int port, final String volume, final int extents, final long seed) throws IOException {
+        return new FailoverWriter(port, volume, extents, BLOCKS_AT_START, seed);
+    }
+
+    /** Writes to all blocks of the first extents of a thick volume. */
+    static FailoverWriter ofThickExtents(final int port, final String volume, final int extents, final long seed)
+            throws IOException {
+        return new FailoverWriter(port, volume, extents, EXTENT_BYTES / BLOCK_BYTES, seed);
     }
 
     void reconnect(final int port) throws IOException {
@@ -56,10 +81,14 @@ final class FailoverWriter implements AutoCloseable {
     }
 
     void awaitWrites(final int count) throws InterruptedException {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(ServerProcess.TIMEOUT_SECONDS);
         for (final long target = writes.get() + count; writes.get() < target; TimeUnit.NANOSECONDS.sleep(PACE_NS)) {
             if (running.isDone()) {
                 running.join();
             }
+            assertThat(System.nanoTime() - deadlineNs)
+                    .as("%s takes no writes", volume)
+                    .isNegative();
         }
     }
 
@@ -72,9 +101,9 @@ final class FailoverWriter implements AutoCloseable {
 
     private void run() {
         for (int extents = 1; !isFinishing; LockSupport.parkNanos(PACE_NS)) {
-            final boolean isNew = needsExtent.getAndSet(false) || (extents < MAX_EXTENTS && random.nextInt(20) == 0);
-            final long offset =
-                    (isNew ? extents++ : random.nextInt(extents)) * EXTENT_BYTES + random.nextLong(4) * BLOCK_BYTES;
+            final boolean isNew = needsExtent.getAndSet(false) || (extents < maxExtents && random.nextInt(20) == 0);
+            final long offset = (isNew ? extents++ : random.nextInt(extents)) * EXTENT_BYTES
+                    + random.nextLong(blocksPerExtent) * BLOCK_BYTES;
             final byte[] data = new byte[BLOCK_BYTES];
             random.nextBytes(data);
             verify(offset);

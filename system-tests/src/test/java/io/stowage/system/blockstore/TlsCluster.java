@@ -3,16 +3,17 @@ package io.stowage.system.blockstore;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.system.fixture.MemberFleet;
+import io.stowage.system.fixture.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Three members with secrets and a TLS listener each, which run on nodes 1, 3 and 5 of a {@link BlockStore}. */
+/** Three members with secrets and a TLS listener each, for a {@link BlockStore}. */
 record TlsCluster(MemberFleet fleet, String channel, Path ca) implements AutoCloseable {
     static final List<Integer> MEMBER_NODES = List.of(1, 3, 5);
 
-    /** Starts the cluster, and waits until the members are at the newest feature level. */
+    /** Starts the members on nodes 1, 3 and 5 of the store, and waits until they are at the newest feature level. */
     static TlsCluster start(final Path scratch) {
         final Authority authority = new Authority(scratch.resolve("ca"));
         final List<String> hosts =
@@ -28,6 +29,20 @@ record TlsCluster(MemberFleet fleet, String channel, Path ca) implements AutoClo
                 tls.certificate = "%s"
                 tls.key = "%s"
                 """.formatted(MEMBER_NODES.get(member), hosts.get(member), port, issued.certificate(), issued.key()));
+        awaitReady(fleet);
+        final String channel =
+                hosts.stream().map(host -> host + ':' + port).collect(Collectors.joining(",", "tls:", ""));
+        return new TlsCluster(fleet, channel, authority.ca());
+    }
+
+    /** The same with the files of {@code init --tls}, which encrypt between members and can be renewed. */
+    static TlsCluster init(final Path scratch, final String... settings) {
+        final MemberFleet fleet = MemberFleet.secure(Program.current(), scratch.resolve("members"), settings);
+        awaitReady(fleet);
+        return new TlsCluster(fleet, fleet.tlsChannel(), fleet.root().resolve("ca/ca.crt"));
+    }
+
+    private static void awaitReady(final MemberFleet fleet) {
         try {
             fleet.awaitCaughtUp();
             fleet.awaitFeatureLevel(true);
@@ -35,9 +50,6 @@ record TlsCluster(MemberFleet fleet, String channel, Path ca) implements AutoClo
             fleet.close();
             throw failure;
         }
-        final String channel =
-                hosts.stream().map(host -> host + ':' + port).collect(Collectors.joining(",", "tls:", ""));
-        return new TlsCluster(fleet, channel, authority.ca());
     }
 
     /** Starts a block store whose daemons and volume service connect over TLS. */

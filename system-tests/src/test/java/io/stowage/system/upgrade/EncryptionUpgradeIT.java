@@ -2,10 +2,6 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.SessionContext;
-import io.stowage.client.TlsConnector;
-import io.stowage.client.TlsFiles;
-import io.stowage.codecs.Role;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.system.cluster.ClusterLoad;
 import io.stowage.system.fixture.MemberFleet;
@@ -19,8 +15,6 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,7 +83,7 @@ class EncryptionUpgradeIT {
         try (MemberFleet fleet =
                 MemberFleet.secure(released, released, scratch.resolve("files"), "cluster.election-timeout=5s")) {
             try (FaultClients clients = new FaultClients();
-                    ClusterLoad load = new ClusterLoad(fleet, clients, new Random(1), () -> overTls(fleet))) {
+                    ClusterLoad load = new ClusterLoad(fleet, clients, new Random(1), fleet::operatorOverTls)) {
                 fleet.awaitCaughtUp();
                 // The leader is second, so that members of both versions elect its successor.
                 final int leader = fleet.awaitLeader();
@@ -107,18 +101,6 @@ class EncryptionUpgradeIT {
             fleet.stop();
             fleet.compareHistories();
         }
-    }
-
-    private static SessionContext overTls(final MemberFleet fleet) {
-        final Path files = fleet.root().resolve("clients/operator");
-        return new SessionContext()
-                .channel(IntStream.range(0, fleet.size())
-                        .mapToObj(member -> "localhost:" + fleet.tlsPort(member))
-                        .collect(Collectors.joining(",", "tls:", "")))
-                .tls(new TlsConnector(new TlsFiles(
-                        files.resolve("ca.crt"), files.resolve("client.crt"), files.resolve("client.key"))))
-                .role(Role.OPERATOR)
-                .errorHandler(expected -> {});
     }
 
     /** Only a busy member changes to OpenSSL, while the released ones keep the JDK's cipher. */
