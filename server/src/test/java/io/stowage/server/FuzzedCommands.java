@@ -4,12 +4,21 @@ import io.stowage.codecs.ClusterStartEncoder;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
 import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
 import io.stowage.server.session.Authorisation;
+import java.io.IOException;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -21,6 +30,7 @@ public final class FuzzedCommands {
     private static final int MIN_FRAME_LENGTH = HEADER_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
     private static final long SESSION_ID = 7;
     private static final Authorisation AUTHORISATION = new Authorisation(true);
+    private static final Path GOLDEN_FRAMES = Path.of("../codecs/src/test/resources/golden/v1");
 
     private FuzzedCommands() {}
 
@@ -51,8 +61,31 @@ public final class FuzzedCommands {
         }
     }
 
+    /** Returns one input that registers a chunk and an extent manager, and continues with the golden frames. */
+    public static List<byte[]> corpus() throws IOException {
+        return List.of(encodeInput(goodFrames().toArray(UnsafeBuffer[]::new)));
+    }
+
+    private static List<UnsafeBuffer> goodFrames() throws IOException {
+        final FrameBuilder frames = new FrameBuilder().as(new UUID(1, 2), Role.OPERATOR, 1);
+        final List<UnsafeBuffer> good = new ArrayList<>(List.of(
+                frames.registerNode("10.0.0.1", "n1"),
+                frames.registerChunk("10.0.0.1", 10_201),
+                frames.keepAlive(1),
+                frames.connectEm(),
+                frames.statusQuery(),
+                frames.stateHashQuery()));
+        try (Stream<Path> files = Files.list(GOLDEN_FRAMES)) {
+            for (final Path file : files.sorted().toList()) {
+                final String hex = Files.readString(file).replaceAll("#.*|\\s", "");
+                good.add(new UnsafeBuffer(HexFormat.of().parseHex(hex)));
+            }
+        }
+        return good;
+    }
+
     /** Concatenates frames in this target's input format. */
-    static byte[] encodeInput(final UnsafeBuffer... frames) {
+    private static byte[] encodeInput(final UnsafeBuffer... frames) {
         int length = 0;
         for (final UnsafeBuffer frame : frames) {
             length += Short.BYTES + frame.capacity();

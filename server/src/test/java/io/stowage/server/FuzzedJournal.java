@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -24,8 +25,21 @@ public final class FuzzedJournal {
     private static final int CRC_OFFSET = 4;
     private static final int BYTE_LENGTH_OFFSET = 28;
     private static final Path MEMORY = Path.of("/dev/shm");
+    private static final Path GOLDEN_JOURNAL =
+            Path.of("src/test/resources/io/stowage/server/journal/golden/v1/journal/run-0000000000/19700101F.cq4");
 
     private FuzzedJournal() {}
+
+    /** Returns the golden journal, once without and once with the correction of checksums. */
+    public static List<byte[]> corpus() throws IOException {
+        final byte[] golden = Files.readAllBytes(GOLDEN_JOURNAL);
+        final int usedEnd = JournalRegions.of(golden).usedEnd();
+        final byte[] plain = new byte[1 + usedEnd];
+        System.arraycopy(golden, 0, plain, 1, usedEnd);
+        final byte[] corrected = plain.clone();
+        corrected[0] = 1;
+        return List.of(plain, corrected);
+    }
 
     /**
      * Recovers a journal made of {@code input} twice. Throws if the results differ, or on any failure other than a

@@ -4,16 +4,18 @@ import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.Publication;
 import io.aeron.Subscription;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.Header;
 import io.aeron.protocol.HeaderFlyweight;
 import io.stowage.server.CrowdedDriver;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.aeron.GuardedMember;
+import io.stowage.server.cluster.join.CheckedConsensusFilter;
+import io.stowage.server.cluster.join.CheckedConsensusFilter.Outcome;
+import io.stowage.server.cluster.join.ConsensusDatagrams;
 import io.stowage.server.config.EncryptionMode;
-import io.stowage.server.encryption.MemberEncryption;
-import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -22,12 +24,13 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.DatagramChannel;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpIdleStrategy;
@@ -37,13 +40,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A Jazzer target that sends datagrams to a receive port and a send port of a real media driver on loopback. Aeron is
- * the oracle: its driver and client must report no error, and deliver only frames that were sent as frames.
+ * the oracle: its driver and client must report no error, and deliver only frames that were sent as frames. The receive
+ * port is a member's consensus port, and {@link CheckedConsensusFilter} is the oracle of its filter.
  *
- * <p>The input is a sequence of steps. Each takes one of the valid {@link #TEMPLATES}, replaces some of its words, and
- * may change its length. Every input has a new incoming stream.
+ * <p>The first byte of the input says whether the stream is set up, and the second chooses the member's state. A
+ * sequence of steps follows. Each takes one of the valid {@link #TEMPLATES}, replaces some of its words, and may change
+ * its length. Every input has a new incoming stream.
  */
 public final class FuzzedFrames implements AutoCloseable {
-    static final int STREAM = 101;
+    static final int STREAM = ConsensusModule.Configuration.consensusStreamId();
     static final int TERM = 1 << 16;
     /** Stands for the session ID of the current incoming stream. */
     static final int IN = 0x5E55_1011;
@@ -56,7 +61,7 @@ public final class FuzzedFrames implements AutoCloseable {
     static final int[] STATUS = {36, HeaderFlyweight.HDR_TYPE_SM << 16, OUT, STREAM, 0, 0, TERM / 2, 0, 0};
     static final int[] NAK = {28, HeaderFlyweight.HDR_TYPE_NAK << 16, OUT, STREAM, 0, 0, 64};
     static final int[] ERROR = {44, HeaderFlyweight.HDR_TYPE_ERR << 16, OUT, STREAM, 0, 0, 0, 0, 1, 4, 0};
-    private static final int[][] TEMPLATES = {
+    private static final int[][] AERON_TEMPLATES = {
         SETUP,
         STATUS,
         NAK,
@@ -69,6 +74,11 @@ public final class FuzzedFrames implements AutoCloseable {
         data(32, 96),
         data(64, 64)
     };
+    private static final int[][] TEMPLATES = Stream.concat(
+                    Stream.of(AERON_TEMPLATES),
+                    ConsensusDatagrams.all(IN).stream().map(FuzzedFrames::words))
+            .toArray(int[][]::new);
+    private static final List<GuardedMember> MEMBERS = List.of(GuardedMember.values());
     private static final int[] EDGES = {-1, -32, 1, 31, TERM, TERM - 32, 1 << 30, Integer.MAX_VALUE, Integer.MIN_VALUE};
     private static final int MAX_STEPS = 16;
     private static final int INPUTS_PER_DRIVER = 200;
@@ -76,6 +86,7 @@ public final class FuzzedFrames implements AutoCloseable {
     private static int inputCount;
 
     private final List<Throwable> errors = new ArrayList<>();
+    private final CheckedConsensusFilter filter;
     private final CrowdedDriver driver;
     private final Aeron aeron;
     private final Subscription subscription;
@@ -87,11 +98,7 @@ public final class FuzzedFrames implements AutoCloseable {
     private int deliveredCount;
 
     FuzzedFrames(final boolean hasEncryption) throws IOException {
-        final Secrets secrets = Secrets.NONE.withMembers(new SecureRandom(), List.of(0));
-        final MemberEncryption encryption = hasEncryption
-                ? MemberEncryption.ofMember(
-                        EncryptionMode.OPTIONAL, () -> secrets, MemberEndpoints.parse("0=127.0.0.1:5710"), 0)
-                : null;
+        filter = new CheckedConsensusFilter(hasEncryption ? EncryptionMode.OPTIONAL : EncryptionMode.OFF);
         driver = CrowdedDriver.launch(
                 new MediaDriver.Context()
                         .aeronDirectoryName(Aeron.Context.generateRandomDirName())
@@ -103,12 +110,7 @@ public final class FuzzedFrames implements AutoCloseable {
                         .termBufferSparseFile(true)
                         .performStorageChecks(false)
                         .errorHandler(errors::add),
-                new DatagramFilter() {
-                    @Override
-                    public @Nullable MemberEncryption encryption() {
-                        return encryption;
-                    }
-                });
+                filter);
         aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.driver().aeronDirectoryName())
                 .useConductorAgentInvoker(true)
@@ -137,10 +139,27 @@ public final class FuzzedFrames implements AutoCloseable {
         }
     }
 
+    /** Returns an input for each template and each state of the member. */
+    public static List<byte[]> corpus() {
+        final List<byte[]> inputs = new ArrayList<>();
+        for (byte member = 0; member < MEMBERS.size(); member++) {
+            for (byte template = 0; template < TEMPLATES.length; template++) {
+                // The zeros repeat the setup frame, and give a mutation bytes to change.
+                inputs.add(new byte[] {1, member, template, 0, 0, 0, 0, 0, 0, 0});
+            }
+        }
+        return inputs;
+    }
+
+    /** Returns what the consensus filter of the current driver has done. */
+    public static Set<Outcome> outcomes() {
+        return Objects.requireNonNull(shared).filter.outcomes();
+    }
+
     public static void fuzzerTestOneInput(final byte[] input) {
         try {
             if (shared == null || ++inputCount % INPUTS_PER_DRIVER == 0) {
-                fuzzerTearDown();
+                CloseHelper.close(shared);
                 shared = new FuzzedFrames(inputCount / INPUTS_PER_DRIVER % 2 == 1);
             }
             shared.run(input);
@@ -152,6 +171,7 @@ public final class FuzzedFrames implements AutoCloseable {
     public static void fuzzerTearDown() {
         CloseHelper.close(shared);
         shared = null;
+        inputCount = 0;
     }
 
     private void run(final byte[] input) throws IOException {
@@ -160,6 +180,7 @@ public final class FuzzedFrames implements AutoCloseable {
         if (steps.get() % 4 != 0) {
             send(SETUP);
         }
+        filter.become(MEMBERS.get(Math.floorMod(steps.get(), MEMBERS.size())));
         for (int step = 0; step < MAX_STEPS && steps.position() < input.length; step++) {
             final int[] words = TEMPLATES[Math.floorMod(steps.get(), TEMPLATES.length)].clone();
             final int changes = steps.get();
@@ -209,6 +230,15 @@ public final class FuzzedFrames implements AutoCloseable {
                 ByteBuffer.allocate(words.length * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         Arrays.stream(words).forEach(word -> bytes.putInt(word == IN ? session : word));
         return bytes.array();
+    }
+
+    private static int[] words(final byte[] datagram) {
+        final int[] words = new int[Math.ceilDiv(datagram.length, Integer.BYTES)];
+        ByteBuffer.wrap(Arrays.copyOf(datagram, words.length * Integer.BYTES))
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .asIntBuffer()
+                .get(words);
+        return words;
     }
 
     private void work() {

@@ -16,8 +16,12 @@ public final class FuzzedBatches {
 
     private FuzzedBatches() {}
 
+    public static List<byte[]> corpus() {
+        return List.of(example());
+    }
+
     /** Returns a batch with each kind of record. */
-    public static byte[] example() {
+    static byte[] example() {
         final Batch batch = new Batch();
         batch.begin(0);
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[300]);
