@@ -19,5 +19,10 @@
       <groupId>io.stowage</groupId>
       <artifactId>stowage-common</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -38,6 +38,7 @@ record CephRow(int id, Map<String, String> cells, int indent) {
     private static final double PERCENT_ERROR = 0.005;
 
     private static final String NUMBER = "\\d{1,18}(?:\\.\\d{1,9})?(?:e-\\d{1,2})?";
+    private static final Pattern ID = Pattern.compile("-?\\d{1,9}");
     private static final Pattern DECIMAL = Pattern.compile(NUMBER);
     private static final Pattern WORD = Pattern.compile("[\\d.]++[ \\t]++(?:[kKMGTPE]i?)?B(?!\\S)|\\S++");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,18}(?:\\.(\\d{1,9}))?)\\s*([kKMGTPE]?)(i?B)?");
@@ -51,6 +52,10 @@ record CephRow(int id, Map<String, String> cells, int indent) {
         for (final Matcher word = WORD.matcher(line); word.find(); ) {
             words.add(word.group());
             starts.add(word.start());
+        }
+        // A number before a unit is a size, and not an ID.
+        if (!ID.matcher(words.getFirst()).matches()) {
+            return null;
         }
         final int id = Integer.parseInt(words.getFirst());
         final Map<String, String> cells = new HashMap<>();

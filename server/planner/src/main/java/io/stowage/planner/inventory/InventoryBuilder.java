@@ -38,6 +38,7 @@ final class InventoryBuilder {
     private final Map<String, Set<String>> notes = new LinkedHashMap<>();
     private final Set<String> warnings = new HashSet<>();
     private final Set<String> downOrOut = new HashSet<>();
+    private final Set<String> sizeless = new HashSet<>();
     private final StatedRedundancy statedRedundancy = new StatedRedundancy(this);
     private boolean hasRunningDisk;
     private Map<String, Long> maxAvailBytes = Map.of();
@@ -145,6 +146,11 @@ final class InventoryBuilder {
         } else {
             hasRunningDisk = true;
         }
+        if (found.capacityBytes() <= 0) {
+            // Those that are left out take memory too, and one row of a table can describe a million.
+            sizeless.add(key(identity));
+            checkDiskLimit(sizeless.size());
+        }
         if (found.capacityBytes() <= 0 && found.state() == Disk.State.OUT) {
             note("Out of service and without a size, so left out", found.title());
             return;
@@ -168,11 +174,15 @@ final class InventoryBuilder {
         }
     }
 
-    private void count(final Disk disk) {
-        if (disks.size() > Inventory.MAX_DISKS) {
+    private static void checkDiskLimit(final int count) {
+        if (count > Inventory.MAX_DISKS) {
             throw new ToolException("there are more than " + Text.count(Inventory.MAX_DISKS)
                     + " disks, the most that a plan takes; plan for a part at a time");
         }
+    }
+
+    private void count(final Disk disk) {
+        checkDiskLimit(disks.size());
         final long bytes = Math.max(disk.capacityBytes(), disk.usedBytes());
         if (bytes > Inventory.MAX_BYTES - capacityBytes) {
             throw new ToolException("with " + disk.title() + " (" + Text.bytes(bytes)

@@ -146,7 +146,7 @@ final class LinstorReader implements SystemReader {
                                             : states.getOrDefault(InventoryBuilder.key(host), Disk.State.UP),
                                     false)
                             .withMargin(Disk.Margin.of(
-                                    pool.path(LinstorTable.ERROR_BYTES).asDouble(0))));
+                                    (double) Math.max(0, Fields.scaled(pool, 1, LinstorTable.ERROR_BYTES)))));
         }
     }
 
