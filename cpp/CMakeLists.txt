@@ -131,7 +131,7 @@ if(BUILD_TESTING)
 
   if(OpenSSL_FOUND)
     add_stowage_test(extent_manager_test test/disk_checks_test.cpp test/extent_index_test.cpp test/extent_manager_client_test.cpp
-                     test/fake_names.cpp test/fake_tls_server.cpp test/table_proof_test.cpp)
+                     test/fake_names.cpp test/fake_tls_server.cpp test/impossible_figures_test.cpp test/table_proof_test.cpp)
     target_link_libraries(extent_manager_test PRIVATE stowage_extent_manager OpenSSL::SSL ${CMAKE_DL_LIBS})
 
     include(cmake/TlsTests.cmake OPTIONAL)

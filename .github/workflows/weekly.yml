@@ -22,6 +22,7 @@ jobs:
           {
             .ci/long --list | sed 's/:.*//; s|^|.ci/long |'
             git ls-files '*/Fuzzed*.java' | sed -E 's|.*/Fuzzed(.*)\.java|.ci/faults fuzz \1 1800|'
+            echo .ci/faults fuzz Cpp 1800
             echo .ci/coverage
           } | jq -Rrn '"commands=" + ([inputs] | tojson)' >>"$GITHUB_OUTPUT"
 
@@ -67,6 +68,11 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           echo "JAVA21_HOME=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
           .ci/run --install-only
+      - name: Install libFuzzer for the C++ target
+        run: |
+          case '${{ matrix.command }}' in
+            *'fuzz Cpp'*) apt-get install -y -qq --no-install-recommends clang libclang-rt-14-dev ;;
+          esac
       - id: tests
         run: ${{ matrix.command }}
       - name: Fail on unexpected skips

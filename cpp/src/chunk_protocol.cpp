@@ -198,15 +198,10 @@ void ChunkProtocol::onFrame(const Frame &frame, std::int64_t nowNs) {
 
 void ChunkProtocol::onPeers(const Frame &frame) {
     std::vector<PeerAddress> peers;
-    try {
-        frame.as<codecs::FindPeersReply>().peers().forEach([&](auto &peer) {
-            peers.push_back({peer.chunk(), formatIp({peer.ip().high(), peer.ip().low()}), peer.port(),
-                             peer.complained() == codecs::BooleanType::TRUE, peer.complains() == codecs::BooleanType::TRUE});
-        });
-    } catch (const std::runtime_error &) {
-        tell(context_.onTrouble, "the server's list of peers is damaged, and was ignored");
-        return;
-    }
+    frame.as<codecs::FindPeersReply>().peers().forEach([&](auto &peer) {
+        peers.push_back({peer.chunk(), formatIp({peer.ip().high(), peer.ip().low()}), peer.port(),
+                         peer.complained() == codecs::BooleanType::TRUE, peer.complains() == codecs::BooleanType::TRUE});
+    });
     tell(context_.onPeers, peers);
 }
 
@@ -274,7 +269,7 @@ void ChunkProtocol::onReply(Reply reply) {
         }
         return;
     }
-    if (reason == Reason::INCARNATION_TOO_OLD && !isAccepted_) {
+    if (reason == Reason::INCARNATION_TOO_OLD && !isAccepted_ && reply.expected() <= kMaxCounter) {
         // A chunk that has just started is the newest, whatever the clock said that gave it its incarnation.
         identity_.incarnation = reply.expected() + 1 + (keepsId_ ? incarnationOffset(context_.registration) : 0);
         // If it keeps its id, the server accepts only the incarnation that has registered.

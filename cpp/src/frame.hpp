@@ -5,8 +5,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <limits>
+#include <string>
 
 namespace stowage {
+
+/// The highest incarnation or version from which a client continues to count. It leaves room for any number of real steps.
+constexpr std::int64_t kMaxCounter = std::numeric_limits<std::int64_t>::max() - (std::int64_t{1} << 48);
 
 /// Who sends: fills the header of every command, and numbers the commands.
 struct Identity {
@@ -28,17 +33,27 @@ public:
     /// 0 where it is no frame of this protocol.
     [[nodiscard]] std::uint16_t templateId() const { return templateId_; }
 
+    /// Whether the message and the entries of its groups have all the fields of its schema version. Generated decoders read each
+    /// field at its offset, however short a sender says that its block is. So ask this of every frame from a server. A message
+    /// that is not known here counts as whole, because nothing reads it.
+    [[nodiscard]] bool isWhole() const;
+
     template <typename Message>
     [[nodiscard]] Message as() const {
         return Message(bytes_, codecs::MessageHeader::encodedLength(), length_, blockLength_, version_);
     }
 
 private:
+    bool skipGroups(const struct BlockLayout *parent, std::size_t &position) const;
+
     char *bytes_;
     std::size_t length_;
     std::uint16_t templateId_ = 0;
     std::uint16_t blockLength_ = 0;
     std::uint16_t version_ = 0;
 };
+
+/// Says for people that a frame is not whole.
+std::string describeDamage(const Frame &frame);
 
 }  // namespace stowage

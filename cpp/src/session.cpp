@@ -150,8 +150,8 @@ int Session::pollHandshake() {
     SocketAddress source;
     while (state_ == State::Connecting && socket_.descriptor() >= 0 && count < kHandshakeReceiveLimit &&
            socket_.receive(in_, sizeof in_, length, &source) == DatagramSocket::Result::Done) {
-        if (isMember(source)) {
-            onHandshakeFrame(Frame(in_, length), source);
+        if (const Frame frame(in_, length); isMember(source) && frame.isWhole()) {
+            onHandshakeFrame(frame, source);
         }
         count++;
     }
@@ -280,7 +280,8 @@ bool Session::hasSuccessor() {
         if (searchSocket_.receive(in_, sizeof in_, length, &source) != DatagramSocket::Result::Done) {
             break;
         }
-        if (isMember(source) && handshake_.onFrame(Frame(in_, length)) == Handshake::Heard::Challenge) {
+        const Frame frame(in_, length);
+        if (isMember(source) && frame.isWhole() && handshake_.onFrame(frame) == Handshake::Heard::Challenge) {
             return true;
         }
     }
@@ -306,7 +307,9 @@ void Session::onDatagram(std::size_t length) {
         unanswered_ = 0;
         searchSocket_.close();
         const Frame frame(in_ + DatagramSeal::kFrameOffset, length - DatagramSeal::kFrameOffset);
-        if (frame.templateId() == codecs::SessionEvent::sbeTemplateId()) {
+        if (frame.templateId() != 0 && !frame.isWhole()) {
+            loss_ = "the server has sent what cannot be right: " + describeDamage(frame);
+        } else if (frame.templateId() == codecs::SessionEvent::sbeTemplateId()) {
             onSessionEvent(frame);
         } else {
             listener_.onFrame(frame);

@@ -1,5 +1,6 @@
 #include <stowage/chunk_client.hpp>
 
+#include "../src/frame.hpp"
 #include "check.hpp"
 #include "fake_names.hpp"
 #include "fake_server.hpp"
@@ -10,6 +11,7 @@
 #include <stowage_codecs/FindPeers.h>
 #include <stowage_codecs/RegisterChunk.h>
 #include <stowage_codecs/RegisterNode.h>
+#include <stowage_codecs/RegisterNodeReply.h>
 #include <stowage_codecs/SessionEvent.h>
 
 #include <algorithm>
@@ -546,6 +548,42 @@ TEST(ChunkClient, BearsWhateverTheOtherEndSends) {
         alive += pair.client->state() == ChunkState::Alive ? 1 : 0;
     }
     EXPECT_TRUE(alive > 100);
+}
+
+TEST(ChunkClient, EndsTheSessionOnAReplyWithoutItsFields) {
+    Pair pair;
+    pair.run(1s);
+    pair.server.damage = [](char *frame, std::size_t &length) {
+        stowage::codecs::MessageHeader(frame, length).blockLength(0);
+        length = stowage::codecs::MessageHeader::encodedLength();
+    };
+    pair.run(3s);
+    EXPECT_EQ(pair.acks.size(), 1U);
+    EXPECT_TRUE(pair.troubles.at(0).find("message 203 is damaged") != std::string::npos);
+
+    pair.server.damage = nullptr;
+    pair.run(5s);
+    EXPECT_TRUE(pair.acks.size() > 1);
+}
+
+TEST(ChunkClient, IgnoresAChallengeWithoutItsFields) {
+    Pair pair;
+    pair.server.damage = [](char *frame, std::size_t &length) { stowage::codecs::MessageHeader(frame, length).blockLength(0); };
+    pair.run(11s);
+    EXPECT_TRUE(pair.troubles.at(0).find("nobody answered") != std::string::npos);
+}
+
+TEST(ChunkClient, StopsIfNoIncarnationIsNewEnough) {
+    Pair pair;
+    pair.server.answer = stowage::ResultCode::FENCED;
+    pair.server.reason = stowage::Reason::INCARNATION_TOO_OLD;
+    pair.server.damage = [](char *frame, std::size_t &length) {
+        if (const stowage::Frame view(frame, length); view.templateId() == stowage::codecs::RegisterNodeReply::sbeTemplateId()) {
+            view.as<stowage::codecs::RegisterNodeReply>().expected(INT64_MAX);
+        }
+    };
+    pair.run(1s);
+    EXPECT_EQ(pair.stops.size(), 1U);
 }
 
 TEST(ChunkClient, RefusesAContextThatCannotBeRight) {

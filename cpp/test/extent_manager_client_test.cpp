@@ -5,6 +5,7 @@
 #include "fake_tls_server.hpp"
 
 #include <stowage/extent_manager_client.hpp>
+#include <stowage_codecs/GroupSizeEncoding.h>
 #include <stowage_codecs/ReportSpaceEnd.h>
 #include <stowage_codecs/ReserveForAllocation.h>
 
@@ -407,6 +408,24 @@ TEST(ExtentManagerClient, EndsTheSessionOnWhatCannotBeRight) {
     EXPECT_TRUE(survives([](auto request) { return Server::framed(Server::grant(request, 1).substr(0, 70)); }, "damaged"));
     EXPECT_TRUE(survives([&](auto request) { return Server::framed(withBlockLength(Server::grant(request, 1), 2)); }, "missing"));
     EXPECT_TRUE(survives([](auto request) { return Server::framed(Server::grant(request, 2)); }, "is answered with 2"));
+}
+
+TEST(ExtentManagerClient, EndsTheSessionOnAReplyWithoutItsFields) {
+    using stowage::codecs::GroupSizeEncoding;
+    using stowage::codecs::MessageHeader;
+    const auto withShortBlockOfOldSchema = [](std::int64_t request) {
+        std::string frame = FakeTlsServer::grant(request, 1);
+        MessageHeader(frame.data(), frame.size()).version(0).blockLength(2);
+        return FakeTlsServer::framed(frame);
+    };
+    const auto withEntriesOfNoLength = [](std::int64_t request) {
+        std::string frame = FakeTlsServer::grant(request, 1);
+        const std::size_t chunks = frame.size() - sizeof(std::uint32_t) - GroupSizeEncoding::encodedLength();
+        GroupSizeEncoding(frame.data(), chunks, frame.size(), 0).blockLength(0).numInGroup(65'534);
+        return FakeTlsServer::framed(frame);
+    };
+    EXPECT_TRUE(survives(withEntriesOfNoLength, "missing"));
+    EXPECT_TRUE(survives(withShortBlockOfOldSchema, "missing"));
 }
 
 TEST(ExtentManagerClient, SendsNoCommandBeyondTheServersLimit) {

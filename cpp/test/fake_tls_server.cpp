@@ -253,7 +253,9 @@ void FakeTlsServer::onFrame(std::string frame) {
         case codecs::ConnectRequest::sbeTemplateId():
             if (supportsStandbys && arrived.as<codecs::ConnectRequest>().getResponseChannelAsString() == "standby") {
                 standbyStreams.insert(stream);
-                verdict(codecs::ResultCode::NOT_LEADER, "standby");
+                if (confirmsStandbys) {
+                    verdict(codecs::ResultCode::NOT_LEADER, "standby");
+                }
             } else if (knowsNoLeader || !leader.empty()) {
                 verdict(codecs::ResultCode::NOT_LEADER, leader);
             } else if (isCertificateRevoked) {

@@ -59,6 +59,7 @@ public:
     bool speaksStowage = true;
     bool speaksOnlyTls12 = false;
     bool supportsStandbys = false;  ///< False: like a member of release 0.6.
+    bool confirmsStandbys = true;   ///< False: it announces itself on streams that it has never accepted.
     bool knowsNoLeader = false;
     std::string leader;  ///< Not empty: it follows that one.
     std::vector<std::uint8_t> secret;

@@ -35,7 +35,7 @@ constexpr TableIdentity kTable{7, 99, version(12)};
 /// An extent manager without a transport. The test reads its frames, sends each reply, and moves its clock.
 class Manager final : public ExtentProtocol, private FrameSink {
 public:
-    Manager() : ExtentProtocol(contextOf(this)) { onConnected(*this); }
+    explicit Manager(Context context = {}) : ExtentProtocol(contextOf(this, std::move(context))) { onConnected(*this); }
 
     void prove(const TableIdentity &stored) {
         proveTable(stored, [this](const TableIdentity &next) {
@@ -129,12 +129,13 @@ public:
     std::vector<TableIdentity> saves;
     std::map<std::uint32_t, std::vector<std::int64_t>> checks;  ///< The epoch of each check, by chunk.
     Refusal stopped{};
+    std::vector<std::int64_t> copies;  ///< The number of each reposition that has begun.
 
 private:
-    static Context contextOf(Manager *manager) {
-        Context context;
+    static Context contextOf(Manager *manager, Context context) {
         context.id = kTable.sender;
         context.onStopped = [manager](const Refusal &refusal) { manager->stopped = refusal; };
+        context.onReposition = [manager](const Reposition &, const Copy &copy) { manager->copies.push_back(copy.number); };
         return context;
     }
 

@@ -304,6 +304,23 @@ TEST(TlsChunks, MoveWithoutBackoffWhenTheNextLeaderAnnouncesItself) {
     EXPECT_EQ(node.follower.connections, 1);
 }
 
+TEST(TlsChunks, ComeToRestAfterAnAnnouncementThatPrecedesTheAcceptance) {
+    NodeOfCluster node;
+    node.follower.confirmsStandbys = false;
+    node.awaitStandbyRequest();
+    node.follower.lead();
+    node.follower.poll();
+    node.servers = {&node.server};
+    node.server.cut();
+    EXPECT_TRUE(node.allReport("session lost"));
+
+    int busyPolls = 0;
+    for (int i = 0; i < 100; i++) {
+        busyPolls += node.chunks[0]->poll(node.now) > 0 ? 1 : 0;
+    }
+    EXPECT_TRUE(busyPolls < 10);
+}
+
 TEST(TlsChunks, LeaveAFrozenLeaderSoonAfterAnAnnouncement) {
     NodeOfCluster node;
     node.awaitStandbyRequest();

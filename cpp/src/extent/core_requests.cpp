@@ -16,6 +16,17 @@ void requireAllAnswered(std::size_t asked, std::size_t answered) {
     }
 }
 
+/// The application ends a copy by its number. 0 stands for none, and the negative ones are the client's own.
+void requireNewNumbers(const reply::Repositioned &answer, const Copies &copies) {
+    std::set<std::int64_t> numbers;
+    for (const reply::Repositioned::Item &item : answer.items) {
+        const std::int64_t number = item.result == ResultCode::OK ? item.copy.number : 0;
+        if (number < 0 || (number > 0 && (copies.has(number) || !numbers.insert(number).second))) {
+            throw BadFrame("a reposition is granted under the number " + std::to_string(number) + ", which is not free");
+        }
+    }
+}
+
 }  // namespace
 
 Offer::Result ExtentProtocol::Core::mayAsk() const {
@@ -158,6 +169,7 @@ void ExtentProtocol::Core::on(reply::Repositioned &answer) {
     }
     const std::vector<std::uint64_t> tickets = queue.ticketsOf(id);
     requireAllAnswered(tickets.size(), answer.items.size());
+    requireNewNumbers(answer, copies);
     renewLease(request->sent);
     for (std::size_t i = 0; i < tickets.size(); i++) {
         if (answer.items[i].result == ResultCode::OK) {

@@ -137,7 +137,7 @@ void ExtentProtocol::Core::on(const reply::Reservations &answer) {
 
 void ExtentProtocol::Core::onConnectRefused(const reply::Verdict &verdict) {
     connect = {};
-    if (verdict.reason == Reason::INCARNATION_TOO_OLD && !wasConnected) {
+    if (verdict.reason == Reason::INCARNATION_TOO_OLD && !wasConnected && verdict.expected <= kMaxCounter) {
         // One that has just started is the newest, whatever the clock said that gave it its incarnation.
         outbox.identity.incarnation = verdict.expected + 1;
         state = State::Connect;

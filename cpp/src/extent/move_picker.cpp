@@ -70,7 +70,9 @@ void MovePicker::onMoves(const reply::Move &move) {
         share->chunk = move.chunk;
         share->tier = move.tier;
     }
-    share->leftBytes += move.bytes;
+    // No chunk has so much, and the bound keeps the sum from overflowing.
+    constexpr std::int64_t kMaxShareBytes = std::int64_t{1} << 61;
+    share->leftBytes = std::min(share->leftBytes + std::clamp<std::int64_t>(move.bytes, 0, kMaxShareBytes), kMaxShareBytes);
     schedule(share);
 }
 

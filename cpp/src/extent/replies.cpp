@@ -30,7 +30,26 @@ namespace {
 
 constexpr auto kTrue = codecs::BooleanType::TRUE;
 
+/// The server's limit for the size of a segment.
+constexpr std::uint64_t kMaxSegmentBytes = std::uint64_t{1} << 48;
+
 std::int64_t bytesOf(std::uint64_t field) { return static_cast<std::int64_t>(field); }
+
+/// For a size that the client sums up.
+std::int64_t checkedSize(std::uint64_t field) {
+    if (field > kMaxSegmentBytes) {
+        throw std::runtime_error("a size of " + std::to_string(field) + " bytes");
+    }
+    return bytesOf(field);
+}
+
+/// For a version from which the client continues to count.
+std::int64_t checkedVersion(std::int64_t field) {
+    if (field > kMaxCounter) {
+        throw std::runtime_error("a version of " + std::to_string(field));
+    }
+    return field;
+}
 
 /// An older server sends no version, which reads as a negative number.
 std::int64_t versionOf(std::int64_t field) { return std::max<std::int64_t>(0, field); }
@@ -47,7 +66,8 @@ std::optional<Number> unlessNull(Number value, Number null) {
 template <typename Message>
 Verdict verdictOf(Message &message) {
     const auto &header = message.header();
-    return {header.correlationId(), header.result(), header.reason(), message.expected(), message.found()};
+    const std::int64_t expected = header.result() == ResultCode::STALE_VERSION ? checkedVersion(message.expected()) : message.expected();
+    return {header.correlationId(), header.result(), header.reason(), expected, message.found()};
 }
 
 template <typename Message>
@@ -94,7 +114,7 @@ Segment granted(std::uint32_t chunk, std::uint64_t bytes) {
     if (chunk == 0 || bytesOf(bytes) <= 0) {
         throw std::runtime_error("a segment without a chunk or a size");
     }
-    return {chunk, {}, bytesOf(bytes), 0};
+    return {chunk, {}, checkedSize(bytes), 0};
 }
 
 ChunkInfo infoOf(codecs::ChunksReply::Rows &row) {
@@ -135,14 +155,14 @@ Any read(codecs::ModeChanged &message) {
 
 Any read(codecs::ConnectEmReply &message) {
     const bool checksTables = message.checksTables() == kTrue;
-    return Connected{verdictOf(message), standingOf(message), message.lastVersion(), bytesOf(message.extentBytes()),
-                     bytesOf(message.thinBlockBytes()), message.enabledCapabilities(), checksTables ? message.tableId() : 0,
-                     checksTables ? message.tableVersion() : 0};
+    return Connected{verdictOf(message), standingOf(message), checkedVersion(message.lastVersion()),
+                     checkedSize(message.extentBytes()), checkedSize(message.thinBlockBytes()), message.enabledCapabilities(),
+                     checksTables ? message.tableId() : 0, checksTables ? checkedVersion(message.tableVersion()) : 0};
 }
 
 Any read(codecs::ReservationsReply &message) {
     Reservations all{message.header().correlationId(), 0};
-    message.rows().forEach([&](auto &row) { all.highestVersion = std::max(all.highestVersion, row.version()); });
+    message.rows().forEach([&](auto &row) { all.highestVersion = std::max(all.highestVersion, checkedVersion(row.version())); });
     return all;
 }
 
@@ -198,10 +218,6 @@ template <typename Message, typename... Others>
 Any readOneOf(const Frame &frame) {
     if (frame.templateId() == Message::sbeTemplateId()) {
         auto message = frame.as<Message>();
-        // Only an older schema has fewer fields.
-        if (message.actingVersion() >= Message::sbeSchemaVersion() && message.encodedLength() < Message::sbeBlockLength()) {
-            throw std::runtime_error("fields are missing");
-        }
         return read(message);
     }
     if constexpr (sizeof...(Others) > 0) {

@@ -150,7 +150,7 @@ using Any = std::variant<std::monostate, Verdict, Connected, Reservations, Heart
                          LeaseHint, ReportWanted, Capabilities, Topology, Loads, Allowance, ChunkStatus, Pools, SafetyChanged,
                          ChunkCapabilities>;
 
-/// Throws BadFrame where the frame ends before its message does.
+/// The frame must be whole. Throws BadFrame for a figure that no server can have meant.
 Any decode(const Frame &frame);
 
 }  // namespace stowage::reply

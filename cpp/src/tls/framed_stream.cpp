@@ -14,10 +14,6 @@ constexpr char kSbeLittleEndian[] = {'\xEB', '\x50'};
 /// The most that a record of TLS carries.
 constexpr std::size_t kRecordLength = 16 << 10;
 
-/// Generated decoders read each field at its offset, however short a sender says that its block is. So zeros follow each frame,
-/// more than any block has.
-constexpr std::size_t kPadding = 512;
-
 void takeStreamHeader(ReceivedFrame &frame) {
     const auto header = frame.view().as<codecs::StreamHeader>();
     const std::size_t length = header.sbePosition();
@@ -25,7 +21,6 @@ void takeStreamHeader(ReceivedFrame &frame) {
         throw BadFrame("a stream header that is cut short");
     }
     frame.stream = header.stream();
-    frame.length -= length;
     frame.bytes.erase(frame.bytes.begin(), frame.bytes.begin() + static_cast<std::ptrdiff_t>(length));
 }
 
@@ -100,14 +95,16 @@ std::optional<ReceivedFrame> FramedStream::takeFrame() {
     if (in_.size() - taken_ < whole) {
         return std::nullopt;
     }
-    ReceivedFrame frame{0, length, std::vector<char>(length + kPadding)};
-    std::memcpy(frame.bytes.data(), header + kHeaderLength, length);
+    ReceivedFrame frame{0, std::vector<char>(header + kHeaderLength, header + whole)};
     taken_ += whole;
     if (frame.view().templateId() == codecs::StreamHeader::sbeTemplateId()) {
         takeStreamHeader(frame);
     }
     if (frame.view().templateId() == 0) {
         throw BadFrame("a frame that is cut short, or of another schema");
+    }
+    if (!frame.view().isWhole()) {
+        throw BadFrame(describeDamage(frame.view()));
     }
     return frame;
 }

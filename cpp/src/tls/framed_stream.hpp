@@ -11,10 +11,9 @@ namespace stowage {
 /// A frame that owns its bytes, so that it stays valid if a callback closes the connection.
 struct ReceivedFrame {
     std::uint32_t stream = 0;
-    std::size_t length = 0;
-    std::vector<char> bytes;  ///< The frame, followed by padding.
+    std::vector<char> bytes;
 
-    [[nodiscard]] Frame view() { return {bytes.data(), length}; }
+    [[nodiscard]] Frame view() { return {bytes.data(), bytes.size()}; }
 };
 
 inline std::string describe(const BadFrame &failure) {

@@ -123,7 +123,8 @@ void Standby::onFrame(const Frame &frame, const ConnectionPool &pool, Time now) 
             probedAt_ = now;
             enter(State::Waiting, now + kStandbyKeepAliveInterval);
             onEcho(now);
-        } else if (event.result() == ResultCode::OK && detail == kAnnouncement) {
+        } else if (event.result() == ResultCode::OK && detail == kAnnouncement && isAccepted()) {
+            // Before the acceptance the connection is withheld, and a session would join and leave it in every poll.
             enter(State::Announced, now + kStandbyTimeout / 2);
         } else {
             // A member that refuses is full, rejects the credentials, or is too old. None of that changes soon.

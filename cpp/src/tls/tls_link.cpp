@@ -9,6 +9,9 @@ namespace {
 /// Bounds the memory of a stream that is not polled while others are.
 constexpr std::size_t kMaxUnreadBytes = 1 << 20;
 
+/// What each frame counts towards that besides its bytes, so that tiny ones are bounded too.
+constexpr std::size_t kFrameOverheadBytes = 512;
+
 /// Bounds the time that one call spends on the frames of other streams.
 constexpr int kFramesPerRead = 256;
 
@@ -55,7 +58,7 @@ void TlsConnection::readFor(const Inbox &polled) {
             if (inbox.bytes > kMaxUnreadBytes) {
                 inbox.state = Inbox::State::Overflowed;
             } else {
-                inbox.bytes += frame->bytes.size();
+                inbox.bytes += frame->bytes.size() + kFrameOverheadBytes;
                 inbox.frames.push_back(std::move(*frame));
             }
         }
@@ -113,7 +116,7 @@ std::optional<ReceivedFrame> TlsLink::receive() {
     if (!inbox.frames.empty()) {
         ReceivedFrame frame = std::move(inbox.frames.front());
         inbox.frames.pop_front();
-        inbox.bytes -= frame.bytes.size();
+        inbox.bytes -= frame.bytes.size() + kFrameOverheadBytes;
         return frame;
     }
     if (const auto &failure = connection_->failure_) {

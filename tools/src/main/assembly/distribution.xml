@@ -131,6 +131,7 @@
       </includes>
       <excludes>
         <exclude>cpp/build*/**</exclude>
+        <exclude>cpp/fuzz/**</exclude>
         <exclude>**/node_modules/**</exclude>
       </excludes>
     </fileSet>

@@ -30,7 +30,7 @@ class CppCodecsTest {
     private static final String NAMESPACE = "stowage.codecs";
 
     /** The messages that the C++ clients use. Generating the others would add megabytes. */
-    private static final Set<String> MESSAGES = Set.of(
+    static final Set<String> MESSAGES = Set.of(
             "ConnectRequest",
             "Challenge",
             "ChallengeResponse",
