@@ -16,29 +16,6 @@ import org.w3c.dom.Element;
  */
 class CppBlockLayoutsTest {
     private static final Path TABLE = Path.of("..", "cpp", "src", "block_layouts.hpp");
-    private static final String TEMPLATE = """
-            // Generated from the schema by CppBlockLayoutsTest. Do not edit.
-            #ifndef STOWAGE_BLOCK_LAYOUTS_HPP
-            #define STOWAGE_BLOCK_LAYOUTS_HPP
-
-            #include <cstdint>
-
-            namespace stowage {
-
-            /// The root block of a message, or the entry of a group. A group follows the block that contains it.
-            struct BlockLayout {
-                std::uint16_t templateId;
-                std::uint16_t depth;  ///< 0 for a root block.
-                std::uint16_t lengthByVersion[%d];
-            };
-
-            inline constexpr BlockLayout kBlockLayouts[] = {
-            %s};
-
-            }  // namespace stowage
-
-            #endif
-            """;
 
     @Test
     void shouldMatchTheTableOfTheCppClient() throws Exception {
@@ -49,7 +26,29 @@ class CppBlockLayoutsTest {
                 appendRows(rows, message, name + "Decoder", message.getAttribute("id"), 0);
             }
         }
-        final String expected = TEMPLATE.formatted(MessageHeaderDecoder.SCHEMA_VERSION + 1, rows);
+        final String expected = """
+                // Generated from the schema by CppBlockLayoutsTest. Do not edit.
+                #ifndef STOWAGE_BLOCK_LAYOUTS_HPP
+                #define STOWAGE_BLOCK_LAYOUTS_HPP
+
+                #include <cstdint>
+
+                namespace stowage {
+
+                /// The root block of a message, or the entry of a group. A group follows the block that contains it.
+                struct BlockLayout {
+                    std::uint16_t templateId;
+                    std::uint16_t depth;  ///< 0 for a root block.
+                    std::uint16_t lengthByVersion[%d];
+                };
+
+                inline constexpr BlockLayout kBlockLayouts[] = {
+                %s};
+
+                }  // namespace stowage
+
+                #endif
+                """.formatted(MessageHeaderDecoder.SCHEMA_VERSION + 1, rows);
         if (Boolean.getBoolean("stowage.cpp.update")) {
             Files.writeString(TABLE, expected);
         }

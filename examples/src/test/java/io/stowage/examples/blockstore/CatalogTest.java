@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -40,9 +41,10 @@ class CatalogTest {
         catalog.merge(copy);
 
         assertThat(catalog.volumes()).containsEntry("archived", archived);
-        assertThat(catalog.policy(2).performance().pool()).isEqualTo(7);
-        assertThat(catalog.policy(2).capacity().pool()).isEqualTo(7);
-        assertThat(catalog.policy(1).capacity().pool()).isEqualTo(Volume.DEFAULT_POOL);
+        assertThat(Objects.requireNonNull(catalog.policy(2).performance()).pool())
+                .isEqualTo(7);
+        assertThat(Objects.requireNonNull(catalog.policy(2).capacity()).pool()).isEqualTo(7);
+        assertThat(Objects.requireNonNull(catalog.policy(1).capacity()).pool()).isEqualTo(Volume.DEFAULT_POOL);
     }
 
     @Test

@@ -73,7 +73,8 @@ class Aarch64IT {
         // Two probes that fail would agree too. Each of these values of QEMU's devices needs another native call.
         assertThat(arm.toString())
                 .contains("\"fileCount\":65536,")
-                .contains("\"geometry\":{\"sizeBytes\":1073741824,\"logicalBlockBytes\":512,\"physicalBlockBytes\":4096")
+                .contains(
+                        "\"geometry\":{\"sizeBytes\":1073741824,\"logicalBlockBytes\":512,\"physicalBlockBytes\":4096")
                 .contains("\"temperatureCelsius\":50,", "\"temperatureCelsius\":31,")
                 .contains("\"ip\":\"10.0.2.15\"", "\"speedBitsPerSecond\":25000000000,")
                 .contains("\"offsetAlignmentBytes\":512,\"assumed\":false", "\"engine\":\"io_uring\"");
@@ -123,7 +124,8 @@ class Aarch64IT {
             report.path("networkCards").forEach(card -> ((ObjectNode) card).remove(List.of("received", "sent")));
 
             final JsonNode speed = Cli.parse(machine.run("stowage probe --json --timeout 120 --speed /nvme"));
-            return report.set("io", ((ObjectNode) speed.at("/speeds/0/report")).without(List.of("results", "fileBytes")));
+            return report.set(
+                    "io", ((ObjectNode) speed.at("/speeds/0/report")).without(List.of("results", "fileBytes")));
         }
     }
 

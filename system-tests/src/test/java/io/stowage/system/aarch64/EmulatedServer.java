@@ -53,7 +53,7 @@ final class EmulatedServer {
         return machine.run("cat /proc/$(cat /tmp/server.pid)/maps");
     }
 
-    /** Returns the context for a session with the certificate in a directory below {@code clients}. */
+    /** Returns the context for a session with one of the certificates that {@code init} made. */
     SessionContext session(final String client, final Role role) {
         final Path files = machine.share().resolve("clients").resolve(client);
         return new SessionContext()

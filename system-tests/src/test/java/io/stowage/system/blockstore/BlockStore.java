@@ -60,11 +60,17 @@ public final class BlockStore implements AutoCloseable {
         private final String pool;
         private ServerProcess process;
 
-        private Daemon(final Path directory, final int number, final String rack, final String pool) {
+        private Daemon(
+                final Path directory,
+                final int number,
+                final String rack,
+                final String pool,
+                final ServerProcess process) {
             this.directory = directory;
             this.number = number;
             this.rack = rack;
             this.pool = pool;
+            this.process = process;
         }
 
         int chunk() {
@@ -202,14 +208,12 @@ public final class BlockStore implements AutoCloseable {
     }
 
     private void addNode(final String rack, final String pool) {
-        nodes++;
-        final Daemon daemon = new Daemon(root.resolve("disk" + nodes), nodes, rack, pool);
-        daemon.process = startDaemon(daemon);
-        daemons.add(daemon);
+        final Path directory = root.resolve("disk" + ++nodes);
+        daemons.add(new Daemon(directory, nodes, rack, pool, startDaemon(directory, nodes, rack, pool)));
     }
 
     public void restart(final Daemon daemon) {
-        daemon.process = startDaemon(daemon);
+        daemon.process = startDaemon(daemon.directory, daemon.number, daemon.rack, daemon.pool);
     }
 
     public void killVolumeService() {
@@ -227,18 +231,18 @@ public final class BlockStore implements AutoCloseable {
         restartVolumeService();
     }
 
-    private ServerProcess startDaemon(final Daemon daemon) {
+    private ServerProcess startDaemon(final Path directory, final int number, final String rack, final String pool) {
         return start(
                 "StorageDaemon",
                 datagrams,
                 secrets("agent"),
-                daemon.directory.toString(),
+                directory.toString(),
                 diskSize,
-                daemon.node(),
-                address(daemon.number),
+                "node" + number,
+                address(number),
                 String.valueOf(port + 3),
-                daemon.rack,
-                daemon.pool);
+                rack,
+                pool);
     }
 
     private ServerProcess startVolumeService() {

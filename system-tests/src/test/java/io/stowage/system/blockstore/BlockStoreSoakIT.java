@@ -72,7 +72,7 @@ class BlockStoreSoakIT {
     private FileTurnover turnover;
     private Daemon sparedDaemon;
     private int secondPool;
-    private Victims victims;
+    private Victims victims = Victims.LEADER_AND_OWNER;
     private long startNs;
 
     @BeforeEach
@@ -150,7 +150,8 @@ class BlockStoreSoakIT {
         store.request("PUT", "/second-thin/1T" + inSecondPool);
         store.request("PUT", "/second-thick/" + 4 * FIRST_EXTENTS + "M/thick" + inSecondPool);
         for (final String volume : List.of("thin", "coded", "second-thin")) {
-            thinWriters.add(closeLater(FailoverWriter.ofThinExtents(store.nbdPort(), volume, FIRST_EXTENTS, random.nextLong())));
+            thinWriters.add(closeLater(
+                    FailoverWriter.ofThinExtents(store.nbdPort(), volume, FIRST_EXTENTS, random.nextLong())));
         }
         writers.addAll(thinWriters);
         writers.add(closeLater(

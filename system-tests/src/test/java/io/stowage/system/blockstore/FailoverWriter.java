@@ -59,7 +59,8 @@ final class FailoverWriter implements AutoCloseable {
     }
 
     /** Writes to the first extents of a thin volume, and to further ones only after {@link #allocateNext}. */
-    static FailoverWriter ofThinExtents(final int port, final String volume, final int extents, final long seed) throws IOException {
+    static FailoverWriter ofThinExtents(final int port, final String volume, final int extents, final long seed)
+            throws IOException {
         return new FailoverWriter(port, volume, extents, BLOCKS_AT_START, seed);
     }
 

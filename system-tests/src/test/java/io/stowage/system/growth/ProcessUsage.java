@@ -38,7 +38,7 @@ final class ProcessUsage {
         mapped.stream()
                 .filter(path -> path.endsWith("cnc.dat"))
                 .distinct()
-                .forEach(path -> files.addAll(WatchedProcess.filesBelow(path.getParent())));
+                .forEach(path -> files.addAll(WatchedProcess.filesBelow(Objects.requireNonNull(path.getParent()))));
 
         final Map<Resource, Long> usage = new EnumMap<>(Resource.class);
         usage.put(Resource.HEAP_KIB, liveBytes(report) >> 10);

@@ -223,7 +223,9 @@ public final class CheckedConsensusFilter implements DatagramFilter {
     }
 
     private static PeerMessage decode(final ByteBuffer message) {
-        return Objects.requireNonNull(PeerMessage.decode(message.array(), message.limit()), "a valid message");
+        return Objects.requireNonNull(
+                PeerMessage.decode(bytes(new UnsafeBuffer(message), message.limit()), message.limit()),
+                "a valid message");
     }
 
     private static byte[] bytes(final UnsafeBuffer datagram, final int length) {
