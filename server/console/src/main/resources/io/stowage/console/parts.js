@@ -12,7 +12,7 @@ export const ZONE = TIME.resolvedOptions().timeZone;
 let listener = () => {};
 export const onChange = action => (listener = action);
 
-/** Has the page shown anew. */
+/** Renders the page again. */
 export const changed = () => listener();
 
 export function bytes(value) {

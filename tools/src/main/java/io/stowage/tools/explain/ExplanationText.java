@@ -23,6 +23,7 @@ import io.stowage.tools.cli.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the explanation of a placement decision as text for operators. */
@@ -228,7 +229,6 @@ final class ExplanationText {
 
     /** Describes the chunks that a refused item had found before it failed. */
     private void writeTried(final List<Extent> all) {
-        final String last = chunksOf(all.getLast());
         lines.add("");
         if (all.size() > 1) {
             line(
@@ -238,8 +238,22 @@ final class ExplanationText {
         }
         line(
                 all.size() > 1 ? "          " : "tried     ",
-                "extent " + all.size() + " found " + (last.equals("-") ? "none" : last) + "; --extent " + all.size()
+                "extent " + all.size() + " found " + foundChunks(all.getLast()) + "; --extent " + all.size()
                         + " shows why");
+    }
+
+    private static String foundChunks(final Extent extent) {
+        final List<String> chunks = extent.segments().stream()
+                .map(Segment::chosen)
+                .filter(Objects::nonNull)
+                .map(chosen -> String.valueOf(chosen.place().chunk()))
+                .toList();
+        if (chunks.isEmpty()) {
+            return "no chunk";
+        }
+        return (chunks.size() < extent.segments().size() ? "only " : "")
+                + (chunks.size() == 1 ? "chunk " : "chunks ")
+                + String.join(", ", chunks);
     }
 
     private String extentTable(final Item item) {
