@@ -44,6 +44,9 @@ class BlockStoreSoakIT {
     private static final int FIRST_EXTENTS = 16;
     private static final int MIN_DELETED_FILES = 5;
 
+    /** The JDK uses its idle connections in turn, so their number stays at its highest, which would look like a leak. */
+    private static final String SMALL_HTTP_POOL = "-Djdk.httpclient.connectionPoolSize=4";
+
     /** Which process a kill of a member or a volume service hits. */
     private enum Victims {
         LEADER_AND_OWNER,
@@ -88,12 +91,12 @@ class BlockStoreSoakIT {
                 "snapshot.interval-bytes=256KiB",
                 "snapshot.journal-keep-bytes=1MiB"));
         fleet = cluster.fleet();
-        store = closeLater(cluster.blockStore(scratch, "4G"));
+        store = closeLater(cluster.blockStore(scratch, "4G", SMALL_HTTP_POOL));
         secondPool = store.runCommand("pool", "create", SECOND_POOL).get("pool").asInt();
         for (int disk = 0; disk < SECOND_POOL_DISKS; disk++) {
             store.addNodeToPool(SECOND_POOL);
         }
-        managers = closeLater(new StandbyPair(store, cluster.ca(), postgres));
+        managers = closeLater(new StandbyPair(store, cluster.ca(), postgres, SMALL_HTTP_POOL));
         sparedDaemon = store.daemons.getFirst();
         faults = new BlockStoreFaults(store, this::killMember, this::killManager, List.of(sparedDaemon), seed);
         tasks = new RoutineTasks(fleet, store, postgres, scratch);
@@ -120,18 +123,14 @@ class BlockStoreSoakIT {
         final WatchedProcess daemon = new WatchedProcess("daemon", sparedDaemon.process(), this::daemonFiles);
         startNs = System.nanoTime();
 
-        run(Victims.LEADER_AND_OWNER, DURATION.dividedBy(4), 1, member, daemon);
+        run(Victims.LEADER_AND_OWNER, DURATION.dividedBy(4), member, daemon);
         final WatchedProcess leader = watchMember("leader", leaderOtherThanSparedMember());
         final WatchedProcess owner = new WatchedProcess("owner", store.volumeService(), List::of);
-        run(
-                Victims.FOLLOWER_AND_STANDBY,
-                DURATION.dividedBy(2),
-                WatchedProcess.MIN_SAMPLES,
-                member,
-                daemon,
-                leader,
-                owner);
-        run(Victims.LEADER_AND_OWNER, DURATION.dividedBy(4), 1, member, daemon);
+        run(Victims.FOLLOWER_AND_STANDBY, DURATION.dividedBy(2), member, daemon, leader, owner);
+        while (!leader.hasEnoughSamples() || !owner.hasEnoughSamples()) {
+            runRound(member, daemon, leader, owner);
+        }
+        run(Victims.LEADER_AND_OWNER, DURATION.dividedBy(4), member, daemon);
 
         requireCorrectData();
         assertThat(List.of(member, daemon, leader, owner))
@@ -158,30 +157,33 @@ class BlockStoreSoakIT {
                 FailoverWriter.ofThickExtents(store.nbdPort(), "second-thick", FIRST_EXTENTS, random.nextLong())));
     }
 
-    private void run(final Victims hit, final Duration duration, final int minRounds, final WatchedProcess... watched)
-            throws Throwable {
+    private void run(final Victims hit, final Duration duration, final WatchedProcess... watched) throws Throwable {
         victims = hit;
         final long beginNs = System.nanoTime();
-        for (int round = 0; round < minRounds || System.nanoTime() - beginNs < duration.toNanos(); round++) {
-            final Event event = nextEvent();
-            System.out.println(Duration.ofNanos(System.nanoTime() - startNs).toSeconds() + " s: " + event.name());
-            // The accounting can only be compared while no extents are added.
-            thinWriters.forEach(FailoverWriter::allocateNext);
-            event.action().execute();
-            eventCounts.merge(event.name(), 1, Integer::sum);
+        while (System.nanoTime() - beginNs < duration.toNanos()) {
+            runRound(watched);
+        }
+    }
 
-            store.request("PUT", "/brief/8M/thick?pool=" + (random.nextBoolean() ? secondPool : 0));
-            store.request("DELETE", "/brief");
-            tasks.sendCommands();
-            for (final FailoverWriter writer : writers) {
-                writer.awaitWrites(5);
-            }
-            store.awaitConsistent();
-            fleet.requireHealthy();
-            turnover.sample();
-            for (final WatchedProcess process : watched) {
-                process.sample();
-            }
+    private void runRound(final WatchedProcess... watched) throws Throwable {
+        final Event event = nextEvent();
+        System.out.println(Duration.ofNanos(System.nanoTime() - startNs).toSeconds() + " s: " + event.name());
+        // The accounting can only be compared while no extents are added.
+        thinWriters.forEach(FailoverWriter::allocateNext);
+        event.action().execute();
+        eventCounts.merge(event.name(), 1, Integer::sum);
+
+        store.request("PUT", "/brief/8M/thick?pool=" + (random.nextBoolean() ? secondPool : 0));
+        store.request("DELETE", "/brief");
+        tasks.reserveAndFree();
+        for (final FailoverWriter writer : writers) {
+            writer.awaitWrites(5);
+        }
+        store.awaitConsistent();
+        fleet.requireHealthy();
+        turnover.sample();
+        for (final WatchedProcess process : watched) {
+            process.sample();
         }
     }
 
@@ -206,7 +208,7 @@ class BlockStoreSoakIT {
         final int victim = victims == Victims.LEADER_AND_OWNER ? leader : 3 - SPARED_MEMBER - leader;
         fleet.process(victim).kill();
         fleet.awaitLeaderOtherThan(victim);
-        tasks.sendCommands();
+        tasks.reserveAndFree();
         fleet.start(victim);
         fleet.awaitCaughtUp();
     }
@@ -235,7 +237,7 @@ class BlockStoreSoakIT {
         postgres.start();
     }
 
-    private WatchedProcess watchMember(final String name, final int member) {
+    private WatchedProcess watchMember(final String name, final int member) throws IOException {
         return new WatchedProcess(
                 name, fleet.process(member), () -> WatchedProcess.filesBelow(fleet.directory(member)));
     }

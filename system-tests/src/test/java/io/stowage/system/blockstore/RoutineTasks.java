@@ -2,8 +2,17 @@ package io.stowage.system.blockstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.AllocatedItem;
+import io.stowage.client.blocking.Allocation;
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.codecs.ConfigKey;
+import io.stowage.client.blocking.EmConnection;
+import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.Purpose;
+import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Tier;
 import io.stowage.faults.PostgresServer;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.load.FaultClients;
@@ -12,18 +21,27 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /** What an operator does regularly to a block store on a cluster from {@code init --tls}. Each task checks its result. */
 final class RoutineTasks {
-    /** Enough messages for the leader to change to OpenSSL, and enough log for a snapshot and new files. */
-    private static final int COMMANDS = 3_000;
+    /** Together they make enough log for a snapshot and new files. The leader can also change to OpenSSL. */
+    private static final int SESSIONS = 8;
+
+    private static final int RESERVATIONS_PER_SESSION = 400;
+
+    private static final int EM = 2;
+    private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
+    private static final long SEGMENT_BYTES = 4_096;
 
     private final MemberFleet fleet;
     private final BlockStore store;
     private final PostgresServer postgres;
     private final Path scratch;
     private int certificateDays = 1_000;
+    private long incarnation;
 
     RoutineTasks(final MemberFleet fleet, final BlockStore store, final PostgresServer postgres, final Path scratch) {
         this.fleet = fleet;
@@ -66,12 +84,42 @@ final class RoutineTasks {
         });
     }
 
-    /** Sends logged commands over a new TLS session. A small store's own requests would take hours to fill a file. */
-    void sendCommands() {
-        try (BlockingOperator operator = BlockingOperator.connect(fleet.operatorOverTls(), FaultClients.TIMEOUT_NS)) {
-            for (int i = 0; i < COMMANDS; i++) {
-                operator.configure(ConfigKey.PLACEMENT_CHOICES, 2).orThrow();
+    /**
+     * Reserves and frees space as a further extent manager, over new TLS sessions, and then removes that manager. A
+     * small store's own requests would take hours to fill a file.
+     */
+    void reserveAndFree() {
+        incarnation++;
+        final EmConnection connection;
+        try (BlockingOperator operator = connect()) {
+            connection = operator.connectEm(EM, incarnation);
+            connection.outcome().orThrow();
+        }
+        final Runnable session = () -> reserveAndFree(connection.lastVersion() + 1);
+        Stream.generate(() -> CompletableFuture.runAsync(session, Thread.ofPlatform()::start))
+                .limit(SESSIONS)
+                .toList()
+                .forEach(CompletableFuture::join);
+        store.runCommand("em", "remove", String.valueOf(EM), "--yes");
+    }
+
+    private void reserveAndFree(final long version) {
+        final ReserveRequest request = new ReserveRequest();
+        request.item(THICK, Purpose.NEW, 1).replicas(1).segmentBytes(SEGMENT_BYTES);
+        try (BlockingOperator operator = connect()) {
+            for (int i = 0; i < RESERVATIONS_PER_SESSION; i++) {
+                final Allocation allocation = operator.reserve(request, EM, incarnation, version);
+                allocation.outcome().orThrow();
+                final AllocatedItem item = allocation.items().getFirst();
+                assertThat(item.result()).isEqualTo(ResultCode.OK);
+                final int chunk = item.locations().getFirst().getFirst();
+                operator.free(EM, incarnation, version, THICK, SEGMENT_BYTES, chunk)
+                        .orThrow();
             }
         }
+    }
+
+    private BlockingOperator connect() {
+        return BlockingOperator.connect(fleet.operatorOverTls(), FaultClients.TIMEOUT_NS);
     }
 }

@@ -19,13 +19,16 @@ final class StandbyPair implements AutoCloseable {
 
     private final BlockStore store;
     private final Path ca;
+    private final String javaOption;
     private final int standbyPort = FreePorts.inARow(10) + 1;
     private ServerProcess standby;
 
     /** Stops the store's volume service, moves its table to PostgreSQL, and starts both services. */
-    StandbyPair(final BlockStore store, final Path ca, final PostgresServer postgres) throws IOException {
+    StandbyPair(final BlockStore store, final Path ca, final PostgresServer postgres, final String javaOption)
+            throws IOException {
         this.store = store;
         this.ca = ca;
+        this.javaOption = javaOption;
         store.volumeService().stop();
         command("postgres '" + postgres.url() + "'").runChecked();
         store.adopt(ServerProcess.start(command("volumes")));
@@ -75,7 +78,7 @@ final class StandbyPair implements AutoCloseable {
     }
 
     private Subprocess command(final String part) throws IOException {
-        return store.shell("examples/blockstore DIRECTORY " + part, ca);
+        return store.shell("examples/blockstore DIRECTORY " + part, ca).environment("JDK_JAVA_OPTIONS", javaOption);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.stowage.faults.Subprocess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -22,36 +23,64 @@ final class ProcessUsage {
     private static final Pattern HEAP_RANGE = Pattern.compile("\\[0x(\\p{XDigit}+), \\w+, 0x(\\p{XDigit}+)\\)");
     private static final Pattern MAPPING = Pattern.compile("(\\p{XDigit}+)-\\p{XDigit}+ \\S+ \\S+ \\S+ \\S+ *(.*)");
 
-    private ProcessUsage() {}
+    private final long pid;
+    private final Path proc;
+    private final Survivors<String> oldMappings = new Survivors<>();
+    private final Survivors<String> oldDescriptors = new Survivors<>();
+    private final Survivors<String> oldThreads = new Survivors<>();
+    private final Survivors<File> oldFiles = new Survivors<>();
+
+    ProcessUsage(final long pid) {
+        this.pid = pid;
+        proc = Path.of("/proc", String.valueOf(pid));
+    }
 
     /** @param ownFiles the files of the process. Those of its Aeron directory are added. */
-    static Map<Resource, Long> measure(final long pid, final List<File> ownFiles) throws IOException {
-        final Path proc = Path.of("/proc", String.valueOf(pid));
-        final String report = jcmd(pid, "GC.class_histogram", "System.trim_native_heap", "GC.heap_info");
+    Map<Resource, Long> measure(final List<File> ownFiles, final long nowNs) throws IOException {
+        final String report = jcmd("GC.class_histogram", "System.trim_native_heap", "GC.heap_info");
         final List<String> smaps = Files.readAllLines(proc.resolve("smaps"));
-        final List<Path> mapped = smaps.stream()
+        final List<MatchResult> mappings = smaps.stream()
                 .map(MAPPING::matcher)
                 .filter(mapping -> mapping.matches() && mapping.group(2).startsWith("/"))
-                .map(mapping -> Path.of(mapping.group(2)))
+                .map(Matcher::toMatchResult)
                 .toList();
-        final List<File> files = new ArrayList<>(ownFiles);
-        mapped.stream()
-                .filter(path -> path.endsWith("cnc.dat"))
+        final List<File> allFiles = new ArrayList<>(ownFiles);
+        mappings.stream()
+                .map(mapping -> new File(mapping.group(2)))
+                .filter(file -> file.getName().equals("cnc.dat"))
                 .distinct()
-                .forEach(path -> files.addAll(WatchedProcess.filesBelow(Objects.requireNonNull(path.getParent()))));
+                .forEach(file -> allFiles.addAll(WatchedProcess.filesBelow(Path.of(file.getParent()))));
+        final List<File> files = oldFiles.among(allFiles, nowNs);
+        final List<String> mapped = mappings.stream().map(MatchResult::group).toList();
 
         final Map<Resource, Long> usage = new EnumMap<>(Resource.class);
         usage.put(Resource.HEAP_KIB, liveBytes(report) >> 10);
         usage.put(Resource.NATIVE_KIB, nativeKib(smaps, report));
-        usage.put(Resource.MAPPED_FILES, (long) mapped.size());
-        usage.put(Resource.DESCRIPTORS, entries(proc.resolve("fd")));
-        usage.put(Resource.THREADS, entries(proc.resolve("task")));
+        usage.put(Resource.MAPPED_FILES, (long) oldMappings.among(mapped, nowNs).size());
+        usage.put(Resource.DESCRIPTORS, (long)
+                oldDescriptors.among(descriptors(), nowNs).size());
+        usage.put(Resource.THREADS, (long)
+                oldThreads.among(entries("task"), nowNs).size());
         usage.put(Resource.FILES, (long) files.size());
         usage.put(Resource.FILES_KIB, files.stream().mapToLong(File::length).sum() >> 10);
         return usage;
     }
 
-    private static String jcmd(final long pid, final String... commands) throws IOException {
+    /** Numbers are reused, so each descriptor is named with its target. */
+    private List<String> descriptors() throws IOException {
+        final List<String> descriptors = new ArrayList<>();
+        for (final String number : entries("fd")) {
+            try {
+                descriptors.add(
+                        number + ' ' + Files.readSymbolicLink(proc.resolve("fd").resolve(number)));
+            } catch (final NoSuchFileException closed) {
+                // It is not a leak.
+            }
+        }
+        return descriptors;
+    }
+
+    private String jcmd(final String... commands) throws IOException {
         return Subprocess.of(JCMD, "-J-XX:TieredStopAtLevel=1", String.valueOf(pid), String.join("\n", commands))
                 .runChecked();
     }
@@ -84,7 +113,7 @@ final class ProcessUsage {
         return kib;
     }
 
-    private static long entries(final Path directory) {
-        return Objects.requireNonNull(directory.toFile().list(), directory::toString).length;
+    private List<String> entries(final String directory) {
+        return List.of(Objects.requireNonNull(proc.resolve(directory).toFile().list(), proc::toString));
     }
 }

@@ -1,6 +1,6 @@
 package io.stowage.system.growth;
 
-/** Something that a process can leak. */
+/** Something that a process can leak. Files, mappings, descriptors and threads count only as {@link Survivors}. */
 enum Resource {
     /** The objects that survive a full collection. */
     HEAP_KIB(2 << 10),

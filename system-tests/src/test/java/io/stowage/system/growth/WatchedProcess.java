@@ -15,18 +15,24 @@ import java.util.stream.Stream;
 /** Samples the resources of one process, which must not be restarted meanwhile, and reports those that leak. */
 public final class WatchedProcess {
     /** With fewer, a period's floor could be a peak. */
-    public static final int MIN_SAMPLES = 3 * Growth.PERIODS;
+    private static final int MIN_SAMPLES = 3 * Growth.PERIODS;
 
     private final String name;
     private final ServerProcess process;
     private final Supplier<List<File>> files;
+    private final ProcessUsage usage;
+    private final long firstSampleNs;
     private final List<Map<Resource, Long>> samples = new ArrayList<>();
 
     /** @param files lists the files whose number and size must not grow. */
-    public WatchedProcess(final String name, final ServerProcess process, final Supplier<List<File>> files) {
+    public WatchedProcess(final String name, final ServerProcess process, final Supplier<List<File>> files)
+            throws IOException {
         this.name = name;
         this.process = process;
         this.files = files;
+        usage = new ProcessUsage(process.pid());
+        firstSampleNs = System.nanoTime();
+        usage.measure(files.get(), firstSampleNs);
     }
 
     /** Lists the files of a tree. Unlike {@code Files.walk}, it tolerates their deletion meanwhile. */
@@ -45,8 +51,17 @@ public final class WatchedProcess {
         assertThat(process.isAlive())
                 .as(() -> name + " has ended:\n" + String.join("\n", process.outputSoFar()))
                 .isTrue();
-        samples.add(ProcessUsage.measure(process.pid(), files.get()));
-        System.out.println("  " + name + ": " + samples.getLast());
+        final long nowNs = System.nanoTime();
+        final Map<Resource, Long> sample = usage.measure(files.get(), nowNs);
+        // Until then, nothing is old enough to count.
+        if (nowNs - firstSampleNs >= Survivors.MIN_AGE.toNanos()) {
+            samples.add(sample);
+            System.out.println("  " + name + ": " + sample);
+        }
+    }
+
+    public boolean hasEnoughSamples() {
+        return samples.size() >= MIN_SAMPLES;
     }
 
     /** Prints the trend of each resource, and returns those that have grown steadily. */
