@@ -48,11 +48,6 @@ final class EmulatedServer {
         return machine.run("cat /tmp/server.log");
     }
 
-    /** Returns the process's memory mappings, which name the libraries that it has loaded. */
-    String mappings() {
-        return machine.run("cat /proc/$(cat /tmp/server.pid)/maps");
-    }
-
     /** Returns the context for a session with one of the certificates that {@code init} made. */
     SessionContext session(final String client, final Role role) {
         final Path files = machine.share().resolve("clients").resolve(client);
