@@ -26,7 +26,7 @@ public final class Backups {
         this.timeline = timeline;
     }
 
-    /** Returns whether the backup reported success. Throws if it did, but cannot be restored. */
+    /** Returns whether the backup reported that it is complete. Throws if it did, but cannot be restored. */
     public synchronized boolean takeAndRestore(final boolean isOverTls) {
         final String directory = isOverTls ? tlsDirectory : "backup-" + UUID.randomUUID();
         final String source = isOverTls
@@ -34,7 +34,11 @@ public final class Backups {
                 : cluster.initialFiles(cluster.machines().getFirst()) + " --once";
         final long startNs = timeline.nowNs();
         try {
-            cluster.stowage("cluster backup --timeout 30 --to " + directory + " --dir " + source);
+            final String output = cluster.stowage("cluster backup --timeout 30 --to " + directory + " --dir " + source);
+            if (output.contains("may lack recent commands")) {
+                timeline.log("backup: " + output);
+                return false;
+            }
         } catch (final IllegalStateException failure) {
             timeline.log("backup: " + failure.getMessage());
             return false;

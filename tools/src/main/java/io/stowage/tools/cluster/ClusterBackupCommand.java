@@ -154,6 +154,11 @@ final class ClusterBackupCommand implements Runnable {
             running.idle(copy.work());
             progress.printIfDue(copy::progressText);
             if (copy.isComplete() && System.nanoTime() - dueNs > 0) {
+                if (copy.mayBeBehind()) {
+                    progress.clear();
+                    terminal.error("warning: the backup may lack recent commands: it is a copy of member "
+                            + copy.sourceMember() + ", and too few others answered to show that its log is up to date");
+                }
                 copy.verify();
                 onComplete.run();
                 copy.confirm();

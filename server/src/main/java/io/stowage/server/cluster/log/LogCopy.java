@@ -32,10 +32,13 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.status.CountersReader;
@@ -71,7 +74,6 @@ public final class LogCopy implements AutoCloseable {
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long HANDSHAKE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int MAX_UNANSWERED_HANDSHAKES = 16;
-    private static final long UNKNOWN = -1;
 
     private final Path to;
     private final LogFiles files;
@@ -85,7 +87,7 @@ public final class LogCopy implements AutoCloseable {
     private volatile @Nullable String failure;
     private boolean isSameHistory;
     private boolean isVerifying;
-    private long target = UNKNOWN;
+    private @Nullable CommitBound target;
     private long progressNs = System.nanoTime();
     private long checkedNs = progressNs;
     private long nextSnapshotNs = progressNs;
@@ -132,13 +134,24 @@ public final class LogCopy implements AutoCloseable {
             isSameHistory = true;
         }
         if (state() == ClusterBackup.State.SNAPSHOT_RETRIEVE) {
-            target = UNKNOWN; // The log must reach the new snapshot.
-        } else if (target == UNKNOWN && state() == ClusterBackup.State.BACKING_UP) {
+            target = null; // The log must reach the new snapshot.
+        } else if (target == null && state() == ClusterBackup.State.BACKING_UP) {
             final RecordedLog log = RecordedLog.query(sourceArchive());
-            target = log == null ? UNKNOWN : log.end();
+            target = log == null ? null : findTarget(log.end());
         }
         requireProgress();
         return workCount;
+    }
+
+    private CommitBound findTarget(final long sourceEnd) {
+        if (source.isLeaderOnly()) {
+            return CommitBound.ofLeader(sourceEnd);
+        }
+        final List<Supplier<@Nullable RecordedLog>> others = new ArrayList<>();
+        for (final String endpoint : events.otherArchives()) {
+            others.add(() -> RecordedLog.query(archiveAt(endpoint)));
+        }
+        return CommitBound.ask(sourceEnd, others, Thread.ofPlatform().daemon().name("stowage-log-end")::start);
     }
 
     /** Each further snapshot would move the target of an incomplete copy, and takes space in a complete one. */
@@ -147,7 +160,7 @@ public final class LogCopy implements AutoCloseable {
             nextSnapshotNs = System.nanoTime() + SNAPSHOT_SPACING_NS;
             return true;
         }
-        return target == UNKNOWN;
+        return target == null;
     }
 
     /** Returns the member that last accepted this copy's request, even if it has failed since, or -1. */
@@ -166,7 +179,7 @@ public final class LogCopy implements AutoCloseable {
         }
     }
 
-    /** Reports a verified backup to the cluster. It is complete again once it reaches the source's current position. */
+    /** Reports a verified backup to the cluster. It is complete again once it has what is committed by now. */
     public void confirm() {
         try (AeronArchive member = AeronArchive.connect(sourceArchive())) {
             IndexChecksums.addMissing(files.recordingLog());
@@ -175,7 +188,7 @@ public final class LogCopy implements AutoCloseable {
         } catch (final IOException | AeronException e) {
             throw failed("the backup was not confirmed (" + FileErrors.describe(e) + ")");
         }
-        target = UNKNOWN;
+        target = null;
     }
 
     /** Runs before anything from a new connection is added to an existing copy. */
@@ -195,7 +208,11 @@ public final class LogCopy implements AutoCloseable {
     }
 
     private AeronArchive.Context sourceArchive() {
-        return RecordedLog.remoteContext(aeronDirectory, events.sourceArchive(), source.host(), QUERY_TIMEOUT_NS)
+        return archiveAt(events.sourceArchive());
+    }
+
+    private AeronArchive.Context archiveAt(final String endpoint) {
+        return RecordedLog.remoteContext(aeronDirectory, endpoint, source.host(), QUERY_TIMEOUT_NS)
                 .credentialsSupplier(credentials());
     }
 
@@ -206,11 +223,16 @@ public final class LogCopy implements AutoCloseable {
     }
 
     /**
-     * Returns whether the copy has reached the position at which the source member's log ended when log copying began.
-     * The copy continues beyond it until closed.
+     * Returns whether the copy has everything that was committed when log copying began, as far as the members that
+     * answer can tell. The copy continues beyond that until closed.
      */
     public boolean isComplete() {
-        return target != UNKNOWN && position() >= target;
+        return target != null && target.state() != CommitBound.State.ASKING && position() >= target.position();
+    }
+
+    /** Returns whether too few members have answered to show that a complete copy is up to date. */
+    public boolean mayBeBehind() {
+        return target != null && target.state() == CommitBound.State.UNCERTAIN;
     }
 
     /** Returns a human-readable description of the progress. */

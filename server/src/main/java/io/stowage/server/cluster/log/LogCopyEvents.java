@@ -7,6 +7,7 @@ import io.aeron.cluster.codecs.EventCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Records the source member and the failures of a log copy. Confined to the copying thread. */
@@ -22,6 +23,7 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
 
     private final BooleanSupplier admitsSnapshot;
     private @Nullable ClusterMember source;
+    private List<String> otherArchives = List.of();
     private int refusals;
     private String lastFailure = "";
 
@@ -46,6 +48,10 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
             final ClusterMember logSourceMember,
             final List<RecordingLog.Snapshot> snapshotsToRetrieve) {
         source = logSourceMember;
+        otherArchives = Stream.of(clusterMembers)
+                .filter(member -> member.id() != logSourceMember.id())
+                .map(ClusterMember::archiveEndpoint)
+                .toList();
         refusals = 0;
         if (!snapshotsToRetrieve.isEmpty() && !admitsSnapshot.getAsBoolean()) {
             snapshotsToRetrieve.clear();
@@ -69,6 +75,11 @@ final class LogCopyEvents implements ClusterBackupEventsListener {
      */
     String lastFailure() {
         return lastFailure;
+    }
+
+    /** Returns the archive {@code host:port} of each member except the source. */
+    List<String> otherArchives() {
+        return otherArchives;
     }
 
     int sourceMember() {
