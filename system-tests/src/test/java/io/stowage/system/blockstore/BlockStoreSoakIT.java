@@ -75,6 +75,7 @@ class BlockStoreSoakIT {
     private FileTurnover turnover;
     private Daemon sparedDaemon;
     private int secondPool;
+    private int unwatchedMember;
     private Victims victims = Victims.LEADER_AND_OWNER;
     private long startNs;
 
@@ -124,7 +125,10 @@ class BlockStoreSoakIT {
         startNs = System.nanoTime();
 
         run(Victims.LEADER_AND_OWNER, DURATION.dividedBy(4), member, daemon);
-        final WatchedProcess leader = watchMember("leader", leaderOtherThanSparedMember());
+        final int leaderId = leaderOtherThanSparedMember();
+        // The IDs are 0, 1 and 2.
+        unwatchedMember = 3 - SPARED_MEMBER - leaderId;
+        final WatchedProcess leader = watchMember("leader", leaderId);
         final WatchedProcess owner = new WatchedProcess("owner", store.volumeService(), List::of);
         run(Victims.FOLLOWER_AND_STANDBY, DURATION.dividedBy(2), member, daemon, leader, owner);
         while (!leader.hasEnoughSamples() || !owner.hasEnoughSamples()) {
@@ -203,9 +207,8 @@ class BlockStoreSoakIT {
 
     private void killMember() {
         fleet.awaitCaughtUp();
-        final int leader = leaderOtherThanSparedMember();
-        // The IDs are 0, 1 and 2.
-        final int victim = victims == Victims.LEADER_AND_OWNER ? leader : 3 - SPARED_MEMBER - leader;
+        // A busy machine can cause an election, so the follower is not chosen by its current role.
+        final int victim = victims == Victims.LEADER_AND_OWNER ? leaderOtherThanSparedMember() : unwatchedMember;
         fleet.process(victim).kill();
         fleet.awaitLeaderOtherThan(victim);
         tasks.reserveAndFree();
