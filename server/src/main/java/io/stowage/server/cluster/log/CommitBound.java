@@ -46,7 +46,9 @@ final class CommitBound {
     static CommitBound ask(
             final long sourceEnd, final List<Supplier<@Nullable RecordedLog>> others, final Executor background) {
         final CommitBound bound = new CommitBound(sourceEnd, others.size());
-        others.forEach(member -> background.execute(() -> bound.query(member)));
+        for (final Supplier<@Nullable RecordedLog> member : others) {
+            background.execute(() -> bound.query(member));
+        }
         return bound;
     }
 
