@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class CommitBoundTest {
-    private static final Supplier<@Nullable RecordedLog> SILENT = () -> null;
+    private static final Supplier<@Nullable RecordedLog> SILENT = answering(null);
     private static final Supplier<@Nullable RecordedLog> WIPED =
-            () -> new RecordedLog(RecordedLog.NO_RECORDING, 0, 0, 0, 0);
+            answering(new RecordedLog(RecordedLog.NO_RECORDING, 0, 0, 0, 0));
 
     @Test
     void shouldTakeTheLongestLogOfTheFirstMajority() {
@@ -51,6 +51,10 @@ class CommitBoundTest {
     }
 
     private static Supplier<@Nullable RecordedLog> endingAt(final long end) {
-        return () -> new RecordedLog(0, 0, end, 0, 0);
+        return answering(new RecordedLog(0, 0, end, 0, 0));
+    }
+
+    private static Supplier<@Nullable RecordedLog> answering(final @Nullable RecordedLog log) {
+        return () -> log;
     }
 }
