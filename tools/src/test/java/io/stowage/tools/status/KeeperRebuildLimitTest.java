@@ -33,6 +33,7 @@ import io.stowage.tools.Cli;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -44,23 +45,24 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Tests what Stowage says about the rebuild of a real keeper, in virtual time. The cluster has six nodes with one disk
- * each, and loses the first. Each copy takes 10 s.
+ * each, and loses the first. By default, each copy takes 10 s.
  */
 @Tag("slow")
 class KeeperRebuildLimitTest {
     private static final int EM = 7;
-    private static final int EXTENTS = 600;
     private static final long SEGMENT_BYTES = 64L << 20;
-    private static final long COPY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final Duration LONGER_THAN_THE_WARNING_TAKES = Duration.ofSeconds(150);
 
     private final TestStowage stowage = new TestStowage(Topology.racks(6, 1, 1));
     private final MemoryTable table = new MemoryTable();
     private final TimedDisks disks = new TimedDisks();
+    private int extentCount = 600;
 
     @SuppressWarnings("NullAway.Init")
     private ExtentKeeper keeper;
@@ -129,6 +131,32 @@ class KeeperRebuildLimitTest {
         assertThat(limit().limit()).isEqualTo(RebuildLimit.RATE_CAP);
         assertThat(warning()).isEmpty();
         assertEstimateHolds();
+    }
+
+    /** The nodes then wait much longer for the cap than a copy takes, and their copies start in waves. */
+    @ParameterizedTest
+    @CsvSource({"30, 2", "60, 2", "60, 8", "200, 8"})
+    void shouldNotUnderestimateASmallRebuildUnderALowCap(final int extents, final int mebibytesPerSecond) {
+        extentCount = extents;
+        disks.copyNs = TimeUnit.MILLISECONDS.toNanos(200);
+        configure(ConfigKey.COPY_BYTES_PER_SECOND_PER_NODE, mebibytesPerSecond << 20);
+        loseADisk(3, context -> context.adaptiveCopies(true));
+        // Until then, the measured rate may rest on a single wave.
+        stowage.advance(Duration.ofSeconds(10));
+
+        final long beganNs = nowNs();
+        final List<Long> latestEndsMs = new ArrayList<>();
+        while (isRebuilding()) {
+            assertThat(nowNs() - beganNs).as("the rebuild ends").isLessThan(TimeUnit.HOURS.toNanos(1));
+            final long mostMs = statusJson().get("mostMs").longValue();
+            if (mostMs > 0) {
+                latestEndsMs.add(TimeUnit.NANOSECONDS.toMillis(nowNs() - beganNs) + mostMs);
+            }
+            stowage.advance(Duration.ofSeconds(2));
+        }
+
+        final long endMs = TimeUnit.NANOSECONDS.toMillis(nowNs() - beganNs) - 2_000;
+        assertThat(latestEndsMs).isNotEmpty().allMatch(latestMs -> latestMs >= endMs, "at least " + endMs);
     }
 
     @Test
@@ -208,7 +236,7 @@ class KeeperRebuildLimitTest {
     private void assertEstimateHolds() {
         final JsonNode status = statusJson();
         final long beganNs = nowNs();
-        while (table.extents().stream().anyMatch(extent -> extent.indexOf(1) >= 0)) {
+        while (isRebuilding()) {
             assertThat(nowNs() - beganNs).as("the rebuild ends").isLessThan(TimeUnit.HOURS.toNanos(1));
             stowage.advance(Duration.ofSeconds(1));
         }
@@ -216,6 +244,10 @@ class KeeperRebuildLimitTest {
         final long mostMs = status.get("mostMs").longValue();
         assertThat(TimeUnit.NANOSECONDS.toMillis(nowNs() - beganNs)).isBetween(leastMs, mostMs);
         assertThat(mostMs).as("the estimate is narrow").isLessThan(2 * leastMs);
+    }
+
+    private boolean isRebuilding() {
+        return table.extents().stream().anyMatch(extent -> extent.indexOf(1) >= 0);
     }
 
     private void loseADisk(final int replicas, final UnaryOperator<ExtentKeeper.Context> settings) {
@@ -234,7 +266,7 @@ class KeeperRebuildLimitTest {
         });
         final ExtentKind kind = ExtentKind.replicas(
                 SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL), SEGMENT_BYTES, replicas);
-        final List<CompletableFuture<Extent>> extents = LongStream.rangeClosed(1, EXTENTS)
+        final List<CompletableFuture<Extent>> extents = LongStream.rangeClosed(1, extentCount)
                 .mapToObj(id -> keeper.allocate(id, kind))
                 .toList();
         extents.forEach(stowage::await);
@@ -285,6 +317,7 @@ class KeeperRebuildLimitTest {
         private record Running(long endNs, CompletableFuture<Long> result) {}
 
         private final Deque<Running> running = new ArrayDeque<>();
+        private long copyNs = TimeUnit.SECONDS.toNanos(10);
         private boolean failsCopies;
 
         @Override
@@ -292,7 +325,7 @@ class KeeperRebuildLimitTest {
             if (failsCopies) {
                 return CompletableFuture.failedFuture(new IOException("the daemon refuses"));
             }
-            running.add(new Running(nowNs() + COPY_NS, new CompletableFuture<>()));
+            running.add(new Running(nowNs() + copyNs, new CompletableFuture<>()));
             return running.getLast().result;
         }
 

@@ -18,12 +18,16 @@ import org.jspecify.annotations.Nullable;
 /** Says what limits a cluster's rebuild, and how long the rebuild takes under those limits. */
 public final class RebuildPace {
     /** The pace of a rebuild that nothing limits, or of a server that is too old to say. */
-    public static final RebuildPace NONE = new RebuildPace(List.of(), List.of(), Fleet.NONE, UnaryOperator.identity());
+    public static final RebuildPace NONE =
+            new RebuildPace(List.of(), List.of(), Fleet.NONE, 0, UnaryOperator.identity());
 
     private static final long HOUR_MS = 3_600_000;
 
     /** Allows for the end of a rebuild under the limits of nodes: the last segments may all need the same few nodes. */
     private static final double LAST_NODES_FACTOR = 1.25;
+
+    /** The copies by which each node can be ahead of its cap. The rate then appears higher, and its next copy waits. */
+    private static final int COPIES_AHEAD_OF_CAP = 2;
 
     /** An extent manager's limit and its backlog. */
     private record Limited(RebuildLimitRow row, RecoveryRow work) {
@@ -53,6 +57,9 @@ public final class RebuildPace {
 
     private final Fleet fleet;
 
+    /** The number of nodes that can take part in the rebuild. */
+    private final int nodes;
+
     /** Adds the values of the settings that a remedy names. */
     private final UnaryOperator<String> withValues;
 
@@ -60,6 +67,7 @@ public final class RebuildPace {
             final List<RebuildLimitRow> limits,
             final List<RecoveryRow> recovery,
             final Fleet fleet,
+            final int nodes,
             final UnaryOperator<String> withValues) {
         final Map<Integer, RecoveryRow> work = recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
         causes = limits.stream()
@@ -73,6 +81,7 @@ public final class RebuildPace {
                 .sorted(Comparator.comparingLong(cause -> -cause.missing()))
                 .toList();
         this.fleet = fleet;
+        this.nodes = nodes;
         this.withValues = withValues;
     }
 
@@ -157,6 +166,18 @@ public final class RebuildPace {
                 Math.max(ownMs, isByNodes ? Math.round(LAST_NODES_FACTOR * serverMs) : serverMs));
     }
 
+    /**
+     * Returns how much longer than its rate suggests a rebuild may wait for the cap, or 0. Under a low cap, the nodes
+     * start their copies in waves, so even the last segment may wait as long as a copy on every node takes.
+     */
+    long capDelayMs() {
+        return durationMs((long) COPIES_AHEAD_OF_CAP * nodes, perHour(limitedBy(RebuildLimit.RATE_CAP)), HOUR_MS);
+    }
+
+    private static long perHour(final List<Limited> ems) {
+        return ems.stream().mapToLong(em -> em.row.rebuildsPerHour()).sum();
+    }
+
     private static long slowestMs(final List<Limited> ems, final long repositionMs) {
         return ems.stream()
                 .mapToLong(em -> durationMs(em.segments(), em.concurrentCopies(), repositionMs))
@@ -170,8 +191,7 @@ public final class RebuildPace {
      */
     private static long sharedMs(final List<Limited> ems, final long repositionMs) {
         final long segments = ems.stream().mapToLong(Limited::segments).sum();
-        final long perHour =
-                ems.stream().mapToLong(em -> em.row.rebuildsPerHour()).sum();
+        final long perHour = perHour(ems);
         return perHour > 0
                 ? durationMs(segments, perHour, HOUR_MS)
                 : durationMs(

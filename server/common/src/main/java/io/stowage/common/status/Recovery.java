@@ -90,14 +90,27 @@ public record Recovery(
                                 observation.rebuildLimits(),
                                 observation.recovery(),
                                 fleet,
+                                countNodes(fleet, pools),
                                 remedy -> observation.settings().withValues(remedy, pools)),
                 nodesOfUnknownSpeed(operator, fleet));
+    }
+
+    private static int countNodes(final Fleet fleet, final List<Integer> pools) {
+        return (int) fleet.chunks().stream()
+                .filter(chunk -> isResponsive(chunk) && pools.contains(chunk.pool()))
+                .mapToInt(ChunkRow::node)
+                .distinct()
+                .count();
+    }
+
+    private static boolean isResponsive(final ChunkRow chunk) {
+        return chunk.health() == Health.HEALTHY || chunk.health() == Health.WARNING;
     }
 
     /** Leaves out the nodes that cannot take part in a copy. */
     private static List<NodeRow> nodesOfUnknownSpeed(final BlockingQueries operator, final Fleet fleet) {
         final Set<Integer> responsive = fleet.chunks().stream()
-                .filter(chunk -> chunk.health() == Health.HEALTHY || chunk.health() == Health.WARNING)
+                .filter(Recovery::isResponsive)
                 .map(ChunkRow::node)
                 .collect(Collectors.toSet());
         return operator.nodesOfUnknownSpeed().stream()
@@ -133,11 +146,13 @@ public record Recovery(
     /**
      * Returns the upper estimate of the rebuild time left; 0 if unknown or nothing is missing. It is the time at the
      * current pace times {@code WORST_CASE_FACTOR}, plus the time of one segment copy, because the last copies may start
-     * only when the others end.
+     * only when the others end. Under a cap, they may also wait for their turn.
      */
     long mostMs() {
         final long currentMs = Math.max(allSlotsMs(), pace.currentMs(steering.repositionMs()));
-        return leastMs() == 0 ? 0 : Math.round(WORST_CASE_FACTOR * currentMs) + steering.repositionMs();
+        return leastMs() == 0
+                ? 0
+                : Math.round(WORST_CASE_FACTOR * currentMs) + steering.repositionMs() + pace.capDelayMs();
     }
 
     private boolean isEstimable() {
