@@ -33,6 +33,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,10 @@ final class KeeperFleet implements AutoCloseable {
      * @param racks the rack of each node; all are in zone z1.
      */
     KeeperFleet(final TestServer server, final String... racks) {
+        this(server, UnaryOperator.identity(), racks);
+    }
+
+    KeeperFleet(final TestServer server, final UnaryOperator<ExtentKeeper.Context> settings, final String... racks) {
         this.racks = racks.clone();
         server.run("config", "set", "CHUNK_SESSION_TIMEOUT_MS", "5min");
         server.run("config", "set", "TOPOLOGY_STABLE_MS", "0");
@@ -73,9 +78,9 @@ final class KeeperFleet implements AutoCloseable {
             restart(node);
         }
         final Store store = new Store();
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(
+        keeper = ExtentKeeper.connect(settings.apply(new ExtentKeeper.Context(
                         connection.newSession(Role.EXTENT_MANAGER).senderId(EM).incarnation(1), store, store)
-                .settings(new ExtentSettings().reportIntervalNs(INTERVAL_NS)));
+                .settings(new ExtentSettings().reportIntervalNs(INTERVAL_NS))));
         polling = thread.scheduleWithFixedDelay(this::poll, 0, 3, TimeUnit.MILLISECONDS);
         await(() -> server.run("status", "--json").json().get("healthy").asInt() == racks.length);
     }

@@ -2,6 +2,7 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.server.health.DataSafety;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
@@ -95,6 +96,23 @@ class SurvivalRuleCommandsTest {
                     .anyMatch(pool -> pool.row().known() && pool.row().degraded() > 0));
             assertThat(server.run("config", "set", "SURVIVE_LOSS_OF", "RACK").text())
                     .contains("up to 5 of 7 extents");
+        }
+    }
+
+    @Test
+    void shouldNotPredictThatPrefetchedSpaceBecomesFree() {
+        try (KeeperFleet fleet = new KeeperFleet(server, context -> context.prefetch(64, 1L << 30), "r1", "r2", "r3")) {
+            allocate(fleet, 12, 3);
+            KeeperFleet.await(
+                    () -> server.operate(BlockingQueries::space).stream().anyMatch(row -> row.prefetched() > 0));
+
+            final JsonNode effect = server.run("config", "set", "SURVIVE_LOSS_OF", "RACK", "--json")
+                    .json()
+                    .at("/effects/0");
+
+            assertThat(effect.path("newBytesAfter").asLong())
+                    .isPositive()
+                    .isLessThanOrEqualTo(effect.path("newBytesBefore").asLong());
         }
     }
 

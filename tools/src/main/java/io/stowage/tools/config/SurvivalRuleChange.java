@@ -117,6 +117,24 @@ final class SurvivalRuleChange {
         }
     }
 
+    /** The headroom of a copy of the state, without the new rule and with it. */
+    private record Prediction(List<HeadroomRow> without, List<HeadroomRow> with) {
+        static Prediction of(final SurvivalRule rule, final BlockingQueries state) {
+            try (Sandbox copy = StateCopy.ofServer(state)) {
+                final List<HeadroomRow> without = copy.queries().headroom();
+                SandboxRules.require(copy, rule);
+                return new Prediction(without, copy.queries().headroom());
+            }
+        }
+
+        long newBytesAfter(final HeadroomRow before) {
+            // A copy omits prefetched space, which the new rule does not free.
+            final long onlyInCopy =
+                    Math.max(0, find(without, before.name(), before.tier()).newBytes() - before.newBytes());
+            return Math.max(0, find(with, before.name(), before.tier()).newBytes() - onlyInCopy);
+        }
+    }
+
     private SurvivalRuleChange(final List<Effect> effects) {
         this.effects = effects;
     }
@@ -144,7 +162,7 @@ final class SurvivalRuleChange {
         }
         final Fleet fleet = Fleet.of(state);
         final DataSafety safety = DataSafety.of(state);
-        final List<HeadroomRow> after = headroomUnder(rule, state);
+        final Prediction prediction = Prediction.of(rule, state);
         final List<Effect> effects = new ArrayList<>();
         for (final SurvivalSpaceRow row : changed) {
             final String name = fleet.poolName(row.pool());
@@ -152,7 +170,7 @@ final class SurvivalRuleChange {
             final HeadroomRow before = find(state.headroom(), name, row.tier());
             effects.add(new Effect(
                     before,
-                    find(after, name, row.tier()).newBytes(),
+                    prediction.newBytesAfter(before),
                     rule,
                     domains.count(),
                     row.layouts().stream()
@@ -165,13 +183,6 @@ final class SurvivalRuleChange {
                     safety.pool(row.pool(), row.tier()).orElse(null)));
         }
         return new SurvivalRuleChange(List.copyOf(effects));
-    }
-
-    private static List<HeadroomRow> headroomUnder(final SurvivalRule rule, final BlockingQueries state) {
-        try (Sandbox copy = StateCopy.ofServer(state)) {
-            SandboxRules.require(copy, rule);
-            return copy.queries().headroom();
-        }
     }
 
     private static HeadroomRow find(final List<HeadroomRow> rows, final String pool, final Tier tier) {
