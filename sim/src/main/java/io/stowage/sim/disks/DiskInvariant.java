@@ -47,6 +47,18 @@ final class DiskInvariant {
         removed.add(chunk);
     }
 
+    /**
+     * Marks the unused chunks that the server has removed between two listings. Such a chunk may later go into service
+     * after a restore, and a backup that has the removal then rejects it.
+     */
+    void onPolled(final List<EngineView.AddressRow> before, final List<EngineView.AddressRow> after) {
+        for (final EngineView.AddressRow place : before) {
+            if (!served.contains(place.chunk()) && after.stream().noneMatch(row -> row.chunk() == place.chunk())) {
+                removed.add(place.chunk());
+            }
+        }
+    }
+
     /** Checks that a chunk that the server rejected as removed really was removed, or was never in service. */
     void onRejectedAsRemoved(final int chunk) {
         if (!mayBeRemoved(chunk)) {

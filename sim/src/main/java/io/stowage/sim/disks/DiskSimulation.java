@@ -147,7 +147,9 @@ public final class DiskSimulation implements AutoCloseable {
     }
 
     private List<EngineView.AddressRow> pollAndCheck() {
+        final List<EngineView.AddressRow> before = server.addresses();
         server.poll();
+        invariant.onPolled(before, server.addresses());
         machines.bays().forEach(DriveBay::poll);
         final List<EngineView.AddressRow> places = server.addresses();
         invariant.check(places, machines.bays());

@@ -16,6 +16,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.TableVersions;
 import io.stowage.engine.Engine;
 import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
@@ -136,6 +137,15 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
         server.engine()
                 .snapshot((buffer, offset, length) -> state.putBytes(size.getAndAdd(length), buffer, offset, length));
         backups.add(new Backup(new UnsafeBuffer(state, 0, size.get()), recordedVersion));
+    }
+
+    /**
+     * Drops the backups that know later versions of a lost table than its rebuilt one. They exist if the server was
+     * restored before the rebuild, and they rightly refuse the rebuilt table, as they would an outdated one.
+     */
+    void dropBackupsAhead(final long rebuiltVersion) {
+        backups.removeIf(backup -> backup.recordedVersion != rebuiltVersion
+                && TableVersions.changes(backup.recordedVersion) >= TableVersions.changes(rebuiltVersion));
     }
 
     void restart() {

@@ -158,6 +158,9 @@ public final class TableSimulation {
         await(cluster::isUp, () -> "the server stays down");
         final Rebuilder rebuilder = new Rebuilder(history, cluster, oracle, application);
         final List<RebuildPlan.Entry> unreadable = rebuilder.rebuild(table);
+        if (oracle.right.identity != null) {
+            cluster.dropBackupsAhead(oracle.right.identity.version());
+        }
         startRight();
         awaitStart(manager);
         unreadable.forEach(entry -> await(() -> rebuilder.resolve(manager, entry), () -> "cannot salvage " + entry));

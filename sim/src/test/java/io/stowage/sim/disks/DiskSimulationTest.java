@@ -53,6 +53,11 @@ class DiskSimulationTest {
     }
 
     @Test
+    void shouldAllowForARestoredRemovalOfAnUnusedChunk() {
+        assertThat(violations(run(1007, 1007, DiskSimulation.STEPS))).isEmpty();
+    }
+
+    @Test
     void shouldRepeatExactlyWithTheSameSeed() {
         assertThat(DiskSimulation.run(options(7))).isEqualTo(DiskSimulation.run(options(7)));
     }

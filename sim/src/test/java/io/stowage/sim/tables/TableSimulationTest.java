@@ -71,6 +71,15 @@ class TableSimulationTest {
     }
 
     @Test
+    void shouldPassWithRestoresBeforeAndAfterARebuild() {
+        final SimulationOptions options = SimulationOptions.of(1901, TableSimulation.STEPS);
+
+        final SimulationResult result = TableSimulation.run(options.without(TableSimulation.REPLICAS));
+
+        assertThat(result.violations()).isEmpty();
+    }
+
+    @Test
     void shouldRepeatAHistoryFromItsSeed() {
         final SimulationOptions options = SimulationOptions.of(1, TableSimulation.STEPS);
 
