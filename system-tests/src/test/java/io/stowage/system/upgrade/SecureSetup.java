@@ -2,8 +2,10 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import io.stowage.client.TlsFiles;
+import io.stowage.client.keeper.SegmentReply;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.faults.FreePorts;
 import io.stowage.system.blockstore.BlockStore;
@@ -15,7 +17,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -55,11 +56,11 @@ final class SecureSetup implements AutoCloseable {
         this.agentDirectory = scratch.resolve("agent");
         // The keeper fences and lists every chunk, and reports a daemon that does not respond.
         this.emptyDaemon = HttpServer.create(new InetSocketAddress(AGENT_IP, agentPort), 0, "/", exchange -> {
+            final Headers reply = exchange.getResponseHeaders();
+            reply.set("Status", SegmentReply.Status.OK.name());
+            reply.set("Epoch", exchange.getRequestHeaders().getFirst("Epoch"));
+            reply.set("Generation", "0");
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
-            if (exchange.getRequestURI().getPath().endsWith("/fence")) {
-                final String epoch = exchange.getRequestHeaders().getFirst("Epoch");
-                exchange.getResponseBody().write(Objects.requireNonNull(epoch).getBytes(StandardCharsets.UTF_8));
-            }
             exchange.close();
         });
         emptyDaemon.start();
