@@ -62,6 +62,13 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
     private final SurvivalRule rule;
     private final Random random;
     private final List<String> transcript = new ArrayList<>();
+
+    /**
+     * The segments that were considered for a move during the current series of polls. They join the transcript after
+     * it, because Java's extra poll for a report would otherwise put the end of that report at another place among them.
+     */
+    private final List<String> picks = new ArrayList<>();
+
     private final LocalEngine server;
     private final Operator operator;
     private final Table table;
@@ -254,6 +261,8 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
             work = puppet.call("poll", nowMs)[0];
             // Always finish a report, because Java may need one more poll for it than C++, which sends nothing.
         } while (work > 0 && (!pollsOnce || puppet.call("state")[1] != 0));
+        transcript.addAll(picks);
+        picks.clear();
         while (!toServer.isEmpty()) {
             final byte[] frame = toServer.remove();
             if (random.nextInt(100) >= lossPercent) {
@@ -294,7 +303,8 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
         }
         if (!UNORDERED.contains(name)) {
             final int from = CORRELATED_CALLBACKS.contains(name) ? 1 : 0;
-            transcript.add("on " + name + " " + Arrays.toString(Arrays.copyOfRange(numbers, from, numbers.length)));
+            final List<String> lines = name.equals("movable") ? picks : transcript;
+            lines.add("on " + name + " " + Arrays.toString(Arrays.copyOfRange(numbers, from, numbers.length)));
         }
         if (name.equals("copy")) {
             transcript.add("on "
