@@ -144,8 +144,12 @@ final class Browser implements AutoCloseable {
                 () -> text(selector).contains(part), () -> selector + " lacks '" + part + "' in: " + text("body"));
     }
 
-    /** Clicks the centre of the first matching element. */
+    /** Waits for a matching element, because a page shows its verdict before the rest, and clicks its centre. */
     void click(final String selector) {
+        ConsoleFixture.await(
+                () -> run("return document.querySelector(arguments[0]) !== null", selector)
+                        .booleanValue(),
+                () -> "no " + selector + " in: " + text("body"));
         final JsonNode found = post("/element", Map.of("using", "css selector", "value", selector));
         post("/element/" + found.values().iterator().next().asString() + "/click", Map.of());
     }

@@ -70,13 +70,24 @@ class MembersConsoleIT {
         try (MemberFleet fleet = MemberFleet.secure(Program.current(), directory.resolve("cluster"));
                 Browser browser = Objects.requireNonNull(Browser.start(directory.resolve("browser")))) {
             final int leader = fleet.awaitLeader();
+            // Otherwise the chunk would become unresponsive before a slow machine has taken the backups.
+            run(fleet, leader, "config", "set", "CHUNK_SESSION_TIMEOUT_MS", "10m");
             run(fleet, leader, "node", "register", "10.0.0.1", "--name", "n1", "--zone", "z", "--rack", "r1");
             run(fleet, leader, "chunk", "register", "10.0.0.1:10201");
             final Path log = directory.resolve("log");
             final Path snapshot = directory.resolve("snapshot");
             final Path client = fleet.root().resolve("clients").resolve("operator");
             run(fleet, leader, "cluster", "backup", "--once", "--to", log.toString());
-            fleet.command("cluster", "backup", "--once", "--to", snapshot.toString(), "--dir", client.toString());
+            fleet.command(
+                    "cluster",
+                    "backup",
+                    "--once",
+                    "--to",
+                    snapshot.toString(),
+                    "--timeout",
+                    "60",
+                    "--dir",
+                    client.toString());
 
             browser.setViewport(1_440, 900, false);
             for (final Path source : List.of(fleet.directory(leader), log, snapshot)) {
@@ -101,7 +112,11 @@ class MembersConsoleIT {
     private static void run(final MemberFleet fleet, final int member, final String... words) {
         fleet.command(Stream.concat(
                         Stream.of(words),
-                        Stream.of("--dir", fleet.directory(member).toString()))
+                        Stream.of(
+                                "--timeout",
+                                "60",
+                                "--dir",
+                                fleet.directory(member).toString()))
                 .toArray(String[]::new));
     }
 }
