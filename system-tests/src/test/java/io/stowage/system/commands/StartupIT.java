@@ -86,11 +86,11 @@ class StartupIT {
             try (ServerProcess agent =
                     ServerProcess.start("agent", "--dir", fleet.directory(0).toString())) {
                 assertThat(fleet.process(0).await("at step CANVASS")).contains("INFO");
-                // Long enough for a slow machine, but too short for members that wait out the canvass timeout.
-                final String timeout = "--timeout=200";
-                try (ServerProcess overTls = ServerProcess.start("status", timeout, "--dir", remote);
+                // The first command also waits out the second one's first attempt. Its limit stays below the members'
+                // canvass timeout. The second keeps its default, because that attempt lasts as long as --timeout.
+                try (ServerProcess overTls = ServerProcess.start("status", "--timeout=200", "--dir", remote);
                         ServerProcess overUdp = ServerProcess.start(
-                                "cluster", "leader", timeout, "--dir", remote, "--connect", fleet.channel())) {
+                                "cluster", "leader", "--dir", remote, "--connect", fleet.channel())) {
                     overTls.await(WAITING);
                     overUdp.await(WAITING);
                     fleet.start(1);
