@@ -86,9 +86,9 @@ class StartupIT {
             try (ServerProcess agent =
                     ServerProcess.start("agent", "--dir", fleet.directory(0).toString())) {
                 assertThat(fleet.process(0).await("at step CANVASS")).contains("INFO");
-                // The first command also waits out the second one's first attempt. Its limit stays below the members'
-                // canvass timeout. The second keeps its default, because that attempt lasts as long as --timeout.
-                try (ServerProcess overTls = ServerProcess.start("status", "--timeout=200", "--dir", remote);
+                // Both commands keep their default limit. A first attempt lasts as long as --timeout, so a longer one
+                // would only delay the notice.
+                try (ServerProcess overTls = ServerProcess.start("status", "--dir", remote);
                         ServerProcess overUdp = ServerProcess.start(
                                 "cluster", "leader", "--dir", remote, "--connect", fleet.channel())) {
                     overTls.await(WAITING);
