@@ -1,6 +1,7 @@
 package io.stowage.planner.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.engine.Limits;
@@ -51,6 +52,11 @@ class SurvivalPlanOracleTest {
     /** Larger than the default, so that a cluster fills quickly. */
     private static final long SEGMENT_BYTES = KnownCluster.GIB;
 
+    private static final String LOW_ESTIMATE = "low estimate";
+
+    /** The free space that an engine showed, and the space that it then granted. */
+    private record Filling(long shownBytes, long grantedBytes) {}
+
     static LongStream seeds() {
         final Long only = Long.getLong("tests.seed");
         return only == null
@@ -80,14 +86,22 @@ class SurvivalPlanOracleTest {
                             .json()),
                     "hdd");
 
-            final long granted = grantedBytes(cluster, scheme, SurvivalRule.RACK);
+            final Filling filling = fill(cluster, scheme, SurvivalRule.RACK);
+            final long granted = filling.grantedBytes();
             final long margin =
                     cluster.drives().stream().mapToLong(Drive::sizeBytes).sum() / 100;
-            // The figure is an estimate that errs low once extents have several segments in a rack.
-            assertThat(answer.today().path("newBytes").asLong())
+            final long planned = answer.today().path("newBytes").asLong();
+            assertThat(planned)
                     .as("free space for %s on %s", scheme, cluster.drives())
-                    .isBetween(granted - 2 * margin, granted + margin);
-            if (grantedBytes(cluster, scheme, SurvivalRule.NONE) > granted + 2 * margin) {
+                    .isLessThanOrEqualTo(granted + margin);
+            if (planned < granted - 2 * margin) {
+                // The engine's estimate errs low once extents have several segments in a rack. The plan must not add to
+                // that.
+                assertThat(scheme.tolerated()).isGreaterThan(1);
+                assertThat(planned).isCloseTo(filling.shownBytes(), within(margin));
+                TALLY.count(LOW_ESTIMATE);
+            }
+            if (fill(cluster, scheme, SurvivalRule.NONE).grantedBytes() > granted + 2 * margin) {
                 TALLY.count(granted == 0 ? "all refused" : "space stranded");
             }
             if (cluster.extents().stream().allMatch(SurvivalPlanOracleTest::survivesARack)) {
@@ -101,6 +115,7 @@ class SurvivalPlanOracleTest {
         if (Long.getLong("tests.seed") == null) {
             System.out.println("Checked answers: " + TALLY.counts());
             assertThat(TALLY.counts()).containsKeys("all refused", "space stranded", "fits", "blocked by the rule");
+            assertThat(TALLY.counts().getOrDefault(LOW_ESTIMATE, 0)).isLessThanOrEqualTo(SEEDS / 30);
         }
     }
 
@@ -160,7 +175,7 @@ class SurvivalPlanOracleTest {
     }
 
     /** Builds the cluster in an engine, without the planner, and allocates extents until one is refused. */
-    private static long grantedBytes(final KnownCluster cluster, final Scheme scheme, final SurvivalRule rule) {
+    private static Filling fill(final KnownCluster cluster, final Scheme scheme, final SurvivalRule rule) {
         try (EngineTarget engine = new EngineTarget(Limits.small(), false)) {
             final ScenarioRunner runner = new ScenarioRunner(engine);
             final List<String> rows = new ArrayList<>();
@@ -190,11 +205,12 @@ class SurvivalPlanOracleTest {
                     "{'command':'reserveForAllocation','em':1,'version':2,'items':[{'tier':'CAPACITY',"
                             + "'provision':'THICK','extents':100,'partial':true,'segmentBytes':" + SEGMENT_BYTES + ','
                             + layout + "}]}";
+            final JsonNode shown = run(runner, "{'command':'headroom'}").requiredAt("/rows/0/newBytes");
             long segments = 0;
             for (int granted = 1; granted > 0; segments += granted) {
                 granted = run(runner, allocation).at("/items/0/extents").asInt() * scheme.width();
             }
-            return segments * SEGMENT_BYTES;
+            return new Filling(shown.asLong(), segments * SEGMENT_BYTES);
         }
     }
 
