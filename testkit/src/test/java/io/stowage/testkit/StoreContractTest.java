@@ -120,6 +120,10 @@ class StoreContractTest extends StoreContract<SampleStore> {
     @Test
     @Tag("long")
     void shouldAcceptACorrectStoreWithManySeeds() {
-        LongStream.range(5, 45).forEach(this::run);
+        for (long seed = 5; seed < 45; seed++) {
+            run(seed);
+            // Each store refers to its whole cluster, and forty of those exceed the heap.
+            opened.clear();
+        }
     }
 }
