@@ -88,7 +88,8 @@ final class TutorialProject implements AutoCloseable {
                 Subprocess.of(launcher, "serve", "--dir", "server", "--port", "" + port)
                         .withoutEnvironment("STOWAGE_.*"));
         await("the server is up", () -> output("server").contains("serving cluster "));
-        final int dataPort = FreePorts.inARow(1);
+        // The daemons listen on TCP, where the first port of a block is its lock.
+        final int dataPort = FreePorts.inARow(2) + 1;
         for (int disk = 1; disk <= 4; disk++) {
             start("daemon-" + disk, java("Daemon", "datagram:localhost:" + (port + 1), "" + disk, "" + dataPort));
         }
