@@ -36,7 +36,7 @@ class AbandonedChangesTest {
     private static StalledTable abandoned() {
         final StalledTable table = new StalledTable();
         // Like a keeper's callback, this one refers to the table.
-        table.change.thenRun(table::extents);
+        var _ = table.change.thenRun(table::extents);
         AbandonedChanges.add(table, List.of(table.change));
         return table;
     }
