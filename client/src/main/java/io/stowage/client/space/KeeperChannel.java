@@ -129,6 +129,11 @@ public final class KeeperChannel {
         repositions.backlog(backlog);
     }
 
+    /** Holds back new requests for copies while the keeper is still filling the queue. */
+    public void fillingQueue(final boolean isFilling) {
+        repositions.filling(isFilling);
+    }
+
     public void requestHeartbeat() {
         heartbeat.request();
     }

@@ -123,6 +123,10 @@ public final class RepositionQueue {
     private long slotsNeeded;
     private long added;
     private boolean isHeadRequestInFlight;
+
+    /** Whether the keeper is about to add segments, which may be more urgent than those at the head. */
+    private boolean isFilling;
+
     private boolean isRetryScheduled;
     private long retryAtNs;
 
@@ -265,6 +269,10 @@ public final class RepositionQueue {
         backlog = counts;
     }
 
+    void filling(final boolean isFilling) {
+        this.isFilling = isFilling;
+    }
+
     ActiveRebuilds rebuilds() {
         return rebuilds;
     }
@@ -350,6 +358,7 @@ public final class RepositionQueue {
         }
         if (batchLimit() > 0
                 && !isHeadRequestInFlight
+                && !isFilling
                 && !ready.isEmpty()
                 && sendRequest(first(ready, batchLimit()), 0, nowNs)) {
             isHeadRequestInFlight = true;

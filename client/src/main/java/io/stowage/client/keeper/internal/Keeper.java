@@ -447,6 +447,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
                     + tiering.poll(protocol, nowNs)
                     + judgeListings(protocol, nowNs);
             channel().backlog(repairs.backlog());
+            channel().fillingQueue(repairs.isPlanningFirstPage());
             findings.poll(protocol, channel(), nowNs);
         }
         return work;

@@ -69,6 +69,26 @@ class KeeperSlicesTest {
     }
 
     @Test
+    void shouldCopyAnExtentAtRiskFirstAlthoughALaterSliceFindsIt() {
+        final long atRisk = 100;
+        final ExtentKind twoReplicas = ExtentKind.replicas(0, ScriptedServer.SEGMENT_BYTES, 2);
+        store.extents.keySet().removeIf(id -> id > 2 * atRisk);
+        store.extents.put(
+                atRisk, new Extent(atRisk, twoReplicas, 0, List.of(new Segment(1, false), new Segment(2, false))));
+        final List<Long> copied = new ArrayList<>();
+        copier = copy -> {
+            copied.add(copy.extent().id());
+            return pendingCall();
+        };
+        start();
+        server.lose(1);
+
+        mostInAPoll(calls::size);
+
+        assertThat(copied).hasSameSizeAs(store.extents.keySet()).startsWith(atRisk);
+    }
+
+    @Test
     void shouldStartGrantedCopiesInSlices() {
         start();
         server.lose(1);

@@ -64,7 +64,10 @@ public final class Repairs {
     private final Queue<RepairJob> reserved = new ArrayDeque<>();
     private final Queue<RepairJob> refused = new ArrayDeque<>();
     private LongConsumer blockedListener = ignored -> {};
-    private boolean isBehind;
+
+    /** How many polls in a row have left reviews that were due, up to {@link #JOB_WORK}. */
+    private int pollsBehind;
+
     private long nowNs;
     private @Nullable Long admitsFromNs;
 
@@ -223,7 +226,16 @@ public final class Repairs {
 
     /** Returns whether the last poll has left reviews that were due. */
     boolean isBehind() {
-        return isBehind;
+        return pollsBehind > 0;
+    }
+
+    /**
+     * Returns whether the first page of a burst of reviews is still being planned. Copies requested now would take the
+     * slots from more urgent ones of that page, until they end. Later pages do not count, so that a long scan delays no
+     * copy.
+     */
+    public boolean isPlanningFirstPage() {
+        return pollsBehind > 0 && pollsBehind < JOB_WORK;
     }
 
     private int handleRefusals(final ExtentProtocol protocol) {
@@ -250,7 +262,7 @@ public final class Repairs {
             }
             work += jobs.get(extent) == null ? 1 : JOB_WORK;
         }
-        isBehind = jobs.isReviewDue(nowNs);
+        pollsBehind = jobs.isReviewDue(nowNs) ? Math.min(pollsBehind + 1, JOB_WORK) : 0;
         return work;
     }
 
