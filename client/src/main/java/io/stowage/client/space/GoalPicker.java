@@ -84,6 +84,7 @@ final class GoalPicker {
             picks.remove(extent);
             if (succeeded) {
                 moved.incrementAndGet(poolTierKey);
+                movedInAll++;
                 monitor.fills().add(reposition.destination(), tier(), bytes);
                 refusals = 0;
                 retryNs = FIRST_RETRY_NS;
@@ -142,6 +143,7 @@ final class GoalPicker {
     private boolean isRepairing;
     private int waiting;
     private int refusals;
+    private long movedInAll;
 
     private int bucket;
     private int bucketsLeft;
@@ -181,6 +183,10 @@ final class GoalPicker {
 
     int moved(final int pool, final int tier) {
         return (int) Math.min(Integer.MAX_VALUE, moved.get(Hashing.compoundKey(pool, tier)));
+    }
+
+    long movedInAll() {
+        return movedInAll;
     }
 
     int poll(final long timeNs) {

@@ -180,6 +180,7 @@ public final class MovePicker {
 
     private long plan;
     private int idlePlans;
+    private long spreadMovesAtPlan;
     private boolean isReportDue;
     private @Nullable SpreadMonitor monitor;
 
@@ -239,7 +240,14 @@ public final class MovePicker {
      */
     void onPlan(final long number) {
         plan = number;
-        idlePlans = picks.isEmpty() ? Math.min(IDLE_PLANS, idlePlans + 1) : 0;
+        final long spreadMoves = monitor == null ? 0 : goals[Goal.SPREAD.ordinal()].movedInAll();
+        if (!picks.isEmpty()) {
+            idlePlans = 0;
+        } else if (spreadMoves == spreadMovesAtPlan) {
+            // Balance waits for spread repair, so a plan without moves does not show its end until that has ended too.
+            idlePlans = Math.min(IDLE_PLANS, idlePlans + 1);
+        }
+        spreadMovesAtPlan = spreadMoves;
         if (idlePlans == IDLE_PLANS) {
             moved.clear();
         }

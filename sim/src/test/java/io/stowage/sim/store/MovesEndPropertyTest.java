@@ -96,6 +96,12 @@ class MovesEndPropertyTest {
         forEachCluster(75, 1, true, this::grow);
     }
 
+    /** A regression seed: balance waits for spread repair during ten plans, and then goes on. */
+    @Test
+    void shouldRememberMovedSegmentsWhileBalanceWaitsForSpreadRepair() {
+        forEachCluster(495, 1, true, this::grow);
+    }
+
     private void forEachCluster(final boolean isThin, final BiConsumer<RandomCluster, Random> check) {
         forEachCluster(FIRST_SEED, CLUSTERS, isThin, check);
     }
