@@ -349,7 +349,8 @@ public final class MoveChoice {
                 return RowTable.NONE;
             }
             final int chunk = order.chunk(position);
-            if (limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects())) {
+            if (limits.fits(chunk, request.limitedClass(), request.segmentBytes(), request.protects())
+                    && !isTooSmallForSpread(chunk)) {
                 if (!needsSlot || hasSlot.test(chunk)) {
                     return chunk;
                 }
@@ -361,6 +362,14 @@ public final class MoveChoice {
         return isForSpread && isPinned && !needsSlot && cluster.level() >= FeatureLevel.V0_5
                 ? scanForEmptiest()
                 : RowTable.NONE;
+    }
+
+    /**
+     * Returns whether spread repair must pass over a chunk. One segment can take a small, empty chunk past the
+     * high-water mark, although a larger and fuller one would stay below it.
+     */
+    private boolean isTooSmallForSpread(final int chunk) {
+        return isForSpread && cluster.level() >= FeatureLevel.V0_8 && !staysBelowHighWater(chunk);
     }
 
     /**

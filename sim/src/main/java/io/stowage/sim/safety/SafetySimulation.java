@@ -416,7 +416,7 @@ public final class SafetySimulation implements AutoCloseable {
     }
 
     private @Nullable String poorSpread(final List<ExtentApplication> reporting, final FleetOracle oracle) {
-        // The server tries only the emptiest chunk. In a filled rack, that may be too small although another is not.
+        // The server tries only a few chunks. In a filled rack, those may be too small although another is not.
         final List<EngineView.SpaceRow> withSpace = server.space().stream()
                 .filter(row -> !fleet.isInFilledRack(row.chunk()))
                 .filter(row -> row.allocated() + ExtentRecord.SEGMENT_BYTES <= row.capacity() * 9 / 10)

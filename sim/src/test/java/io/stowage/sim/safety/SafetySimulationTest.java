@@ -103,6 +103,7 @@ class SafetySimulationTest {
         "2490, 800, 18, 3, the spread check ignored prefetched placements in the limit for pinned data",
         "514, 800, 18, 3, retries of a rebuild without a destination suspended balance",
         "1378, 800, 18, 3, the stock check ignored that the first allocation waits for the listings",
+        "851, 800, 18, 3, a small and empty chunk blocked spread repair into its zone",
     })
     @Tag("slow")
     void shouldKeepTheInvariantsInHistoriesThatOnceFailed(
