@@ -124,11 +124,12 @@ public final class FleetBenchmark {
                 progress.println("the last error of a daemon: " + daemons.lastError());
             }
             progress.println("killing the server");
+            // The extent managers have their own thread, and may be ready again before this one returns from the kill.
+            managers.resetReady();
             final long againNs = System.nanoTime();
             fleet.kill();
 
             daemons.resetAcks();
-            managers.resetReady();
             fleet.restoreService();
             final Served again = awaitAll(againNs, daemons, managers, health, progress);
             final CompletableFuture<Integer> mostLost = watch.finish();

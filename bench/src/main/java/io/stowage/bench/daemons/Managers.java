@@ -29,7 +29,7 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Real extent manager clients , which share a media driver and a background thread. Only a few dozen
+ * Real extent manager clients, which share a media driver and a background thread. Only a few dozen
  * connect at a time, because they would otherwise queue at the shared driver, unlike separate processes.
  */
 final class Managers implements Agent, AutoCloseable {
@@ -96,8 +96,11 @@ final class Managers implements Agent, AutoCloseable {
 
                         @Override
                         public void onReported(final long version, final long rows, final long position) {
-                            owesReport = false;
-                            served.set(number, 1);
+                            // A later report does not show that the client has reconnected.
+                            if (owesReport) {
+                                owesReport = false;
+                                served.set(number, 1);
+                            }
                         }
                     })));
         }
