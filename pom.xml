@@ -67,14 +67,14 @@
     <ascii-table.version>1.13.0</ascii-table.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <axe-core.version>4.11.1</axe-core.version>
+    <axe-core.version>4.14.1</axe-core.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <error-prone.version>2.54.0</error-prone.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.3.1</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
@@ -85,7 +85,7 @@
     <micrometer.version>1.18.1</micrometer.version>
     <nullaway.version>0.14.4</nullaway.version>
     <netty.version>4.2.22.Final</netty.version>
-    <oshi.version>7.8.1</oshi.version>
+    <oshi.version>7.9.2</oshi.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <prometheus.version>1.10.0</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
@@ -98,7 +98,7 @@
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <vectorgraphics2d.version>0.13</vectorgraphics2d.version>
-    <xchart.version>4.0.3</xchart.version>
+    <xchart.version>4.0.4</xchart.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <zero-allocation-hashing.version>2026.1</zero-allocation-hashing.version>
 
@@ -535,12 +535,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.8.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.9.0</version>
+          <version>2.11.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -585,8 +585,8 @@
                   <message>Stowage builds with a JDK 25 or newer; run ./mvnw, which looks for one, or set JAVA_HOME.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.9,)</version>
-                  <message>Stowage builds with Maven 3.9 or newer; run ./mvnw, which brings it.</message>
+                  <version>[3.10,)</version>
+                  <message>Stowage builds with Maven 3.10 or newer; run ./mvnw, which brings it.</message>
                 </requireMavenVersion>
                 <bannedDependencies>
                   <excludes>
