@@ -11,7 +11,7 @@ permissions:
 jobs:
   gate:
     runs-on: ubuntu-24.04
-    # As root in Debian, .ci/run installs the programs that its tests and linters need, and ruff with micromamba.
+    # As root in Debian, .ci/run installs the programs that its tests and linters need, and ruff and Node.js with micromamba.
     # The fault tests need privileges for their loop devices and network namespaces.
     # The tests of disks and journals need a /tmp that is not an overlay.
     container:

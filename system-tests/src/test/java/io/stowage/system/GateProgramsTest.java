@@ -36,12 +36,16 @@ class GateProgramsTest {
             "uname",
             "unshare");
 
+    /** The programs that the gate installs from conda-forge, because Debian's are too old. */
+    private static final Set<String> FROM_CONDA_FORGE = Set.of("npm");
+
     /** Matches the fixtures whose programs only long tests need, and {@code .ci/long} installs. */
     private static final Pattern LONG_FIXTURES = Pattern.compile("/system/packages/|/GeneratedProgram\\.java");
 
     @Test
     void shouldProvideOrExcuseEveryProgramThatATestAsksFor() throws IOException {
         final Set<String> known = new TreeSet<>(IN_THE_IMAGE);
+        known.addAll(FROM_CONDA_FORGE);
         known.addAll(matches("([\\w.+-]+):[a-z]", neededByTheGate()));
         known.addAll(matches("\\.\\*([\\w-]+) is not installed", Files.readString(ROOT.resolve(".ci/expected-skips"))));
 

@@ -57,7 +57,7 @@ class GeneratedClientTest {
 
     @Test
     void shouldReserveReportAndSeeALostChunk(@TempDir final Path data) throws IOException, InterruptedException {
-        for (final String file : List.of("package.json", "package-lock.json", "tsconfig.json", "client.ts")) {
+        for (final String file : List.of(".npmrc", "package.json", "package-lock.json", "tsconfig.json", "client.ts")) {
             Files.copy(EXAMPLE.resolve(file), project.resolve(file));
         }
         Files.writeString(project.resolve("client.ts"), MISTAKES, StandardOpenOption.APPEND);
@@ -98,7 +98,7 @@ class GeneratedClientTest {
     }
 
     private Process start(final Authority authority, final HttpsTestServer server) throws IOException {
-        return Subprocess.of("node", "--no-warnings", "client.js")
+        return Subprocess.of("node", "client.ts")
                 .in(project)
                 .environment("SERVER", "https://localhost:" + server.port())
                 .environment("NODE_EXTRA_CA_CERTS", authority.ca().toString())
