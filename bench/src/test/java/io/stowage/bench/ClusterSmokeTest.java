@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -16,7 +17,8 @@ import tools.jackson.databind.JsonNode;
 class ClusterSmokeTest {
     @Test
     @Timeout(600)
-    void shouldReportRatiosFiguresAndTheTimeWithoutService(@TempDir final Path directory) {
+    void shouldReportRatiosFiguresAndTheTimeWithoutService(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path directory) {
         final Program program = Program.run(
                 "bench",
                 "cluster",

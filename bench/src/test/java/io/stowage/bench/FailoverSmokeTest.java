@@ -8,6 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -16,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 class FailoverSmokeTest {
     @Test
     @Timeout(600)
-    void shouldReportFailoverHandOverAndSoakTest(@TempDir final Path directory) {
+    void shouldReportFailoverHandOverAndSoakTest(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path directory) {
         final Program program = Program.run(
                 "bench",
                 "failover",
