@@ -3,8 +3,10 @@ package io.stowage.bench;
 import io.stowage.bench.daemons.FleetBenchmark;
 import io.stowage.bench.daemons.FleetOptions;
 import io.stowage.bench.daemons.FleetReport;
+import io.stowage.bench.harness.Checkout;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,6 +82,7 @@ final class FleetCommand extends BenchmarkCommand<FleetReport> {
                                 lateMs,
                                 directory)
                         : new FleetOptions(chunks, managers, extents, isCluster, isTls, seconds, lateMs, directory),
+                Objects.requireNonNullElse(Checkout.root(), Path.of(".")).resolve("stowage"),
                 progress);
     }
 }

@@ -41,9 +41,15 @@ public final class FleetBenchmark {
     /**
      * Runs the benchmark.
      *
+     * @param launcher the {@code stowage} command, which only a run with TLS uses.
      * @throws BenchException if the clients do not all connect within ten minutes.
      */
-    public static FleetReport run(final FleetOptions options, final PrintStream progress) {
+    public static FleetReport run(final FleetOptions options, final Path launcher, final PrintStream progress) {
+        final StatusCommand status = new StatusCommand(launcher);
+        if (options.isTls()) {
+            progress.println("building the stowage command, if necessary");
+            status.build();
+        }
         try (RunDirectory directory = new RunDirectory(options.directory())) {
             final Path data = directory.path().resolve("server");
             final Path secrets = directory.path().resolve("secrets");
@@ -56,7 +62,7 @@ public final class FleetBenchmark {
                             : new OneServer(data, secrets);
                     Managers managers =
                             new Managers(options, () -> session(fleet.sessionChannel(), secrets, new HashMap<>(), 0))) {
-                return measure(options, fleet, managers, secrets, progress);
+                return measure(options, fleet, managers, secrets, status, progress);
             }
         }
     }
@@ -66,6 +72,7 @@ public final class FleetBenchmark {
             final FleetServer fleet,
             final Managers managers,
             final Path secrets,
+            final StatusCommand status,
             final PrintStream progress) {
         final ServerProcess server = fleet.process();
         final long memoryBefore = server.memoryBytes();
@@ -113,7 +120,7 @@ public final class FleetBenchmark {
             final long lost = daemons.lost() - lostBefore;
             final long managersLost = managers.lost() - managersLostBefore;
             final var scale = inBackground(() -> Optional.ofNullable(
-                    options.isTls() ? ScaleFigures.measure(fleet, operator(fleet, secrets), secrets) : null));
+                    options.isTls() ? ScaleFigures.measure(fleet, operator(fleet, secrets), secrets, status) : null));
             while (!scale.isDone()) {
                 daemons.round();
             }

@@ -87,7 +87,7 @@ public record FleetReport(
         out.value("most chunks LOST", "%,d", mostLost);
         out.value("leader changes", "%,d", leaderChanges);
         if (scale != null) {
-            out.value("stowage status", "%,d ms", scale.statusCommandMs());
+            out.value("stowage status, without a class cache", "%,d ms", scale.statusCommandMs());
             out.value("snapshot pause", "%,d ms", scale.snapshotPauseMs());
             out.value("leader: PSS", "%,d MiB", scale.pssBytes() >> 20);
         }

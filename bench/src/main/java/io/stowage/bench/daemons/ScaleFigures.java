@@ -1,18 +1,16 @@
 package io.stowage.bench.daemons;
 
-import io.stowage.bench.harness.Checkout;
-import io.stowage.bench.harness.Child;
 import io.stowage.bench.load.SnapshotThread;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.server.cluster.log.LeaderSnapshot;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 /** The time for {@code stowage status}, the longest query during a snapshot, and the leader's proportional set size. */
 public record ScaleFigures(long statusCommandMs, long snapshotPauseMs, long pssBytes) {
-    static ScaleFigures measure(final FleetServer fleet, final BlockingOperator operator, final Path secrets) {
+    static ScaleFigures measure(
+            final FleetServer fleet, final BlockingOperator operator, final Path secrets, final StatusCommand status) {
         try (operator) {
             long pauseNs = 0;
             final var snapshot = new SnapshotThread<>(Executors.callable(() -> LeaderSnapshot.take(fleet.directory())));
@@ -23,14 +21,10 @@ public record ScaleFigures(long statusCommandMs, long snapshotPauseMs, long pssB
                 LockSupport.parkNanos(10_000_000);
             }
             snapshot.result();
-            final String connect = "--connect=" + fleet.sessionChannel().substring("tls:".length());
-            final String ca = "--tls-ca=" + secrets.resolveSibling("tls.crt");
-            final long beginNs = System.nanoTime();
-            Child.run(
-                    300, List.of(Checkout.root() + "/stowage", "status", "--tls", connect, ca, "--secrets=" + secrets));
-            final long statusMs = (System.nanoTime() - beginNs) / 1_000_000;
             return new ScaleFigures(
-                    statusMs, pauseNs / 1_000_000, fleet.process().proportionalBytes());
+                    status.timeMs(fleet, secrets),
+                    pauseNs / 1_000_000,
+                    fleet.process().proportionalBytes());
         }
     }
 }

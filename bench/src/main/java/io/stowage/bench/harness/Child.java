@@ -22,32 +22,33 @@ public final class Child {
      * @throws BenchException if it cannot be started, exits with a nonzero status, or takes more than {@code seconds}.
      */
     public static String run(final long seconds, final List<String> command) {
-        return run(seconds, command, Path.of("."));
+        return run(seconds, new ProcessBuilder(command));
     }
 
     public static String run(final long seconds, final List<String> command, final Path directory) {
+        return run(seconds, new ProcessBuilder(command).directory(directory.toFile()));
+    }
+
+    public static String run(final long seconds, final ProcessBuilder builder) {
         try {
             final Path out = Files.createTempFile("stowage-bench", ".out");
             final Path err = Files.createTempFile("stowage-bench", ".err");
             try {
-                return run(seconds, command, directory, out, err);
+                return run(seconds, builder, out, err);
             } finally {
                 Files.delete(out);
                 Files.delete(err);
             }
         } catch (final IOException e) {
-            throw new BenchException(name(command) + " cannot be run: " + e.getMessage(), e);
+            throw new BenchException(name(builder.command()) + " cannot be run: " + e.getMessage(), e);
         }
     }
 
-    private static String run(
-            final long seconds, final List<String> command, final Path directory, final Path out, final Path err)
+    private static String run(final long seconds, final ProcessBuilder builder, final Path out, final Path err)
             throws IOException {
-        final Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
+        final List<String> command = builder.command();
+        final Process process =
+                builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
         try {
             if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
                 throw new BenchException(name(command) + " took more than " + seconds + " seconds");

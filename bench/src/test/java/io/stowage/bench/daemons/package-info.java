@@ -1,0 +1,4 @@
+@NullMarked
+package io.stowage.bench.daemons;
+
+import org.jspecify.annotations.NullMarked;
