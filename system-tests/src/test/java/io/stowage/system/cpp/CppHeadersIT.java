@@ -1,5 +1,6 @@
 package io.stowage.system.cpp;
 
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.Subprocess;
@@ -37,9 +38,15 @@ class CppHeadersIT {
     @MethodSource("io.stowage.system.fixture.RecordedSources#all")
     void shouldCompileTheReleasedExamples(final RecordedSources release) throws IOException {
         Subprocess.assumeInstalled("c++");
-        for (final Path source : files(release.unpackTo(released).resolve("cpp/examples"), ".cpp")) {
+        final List<Path> sources = files(release.unpackTo(released).resolve("cpp/examples"), ".cpp");
+        // Each directory holds one program, which its own build also compiles as one translation unit.
+        for (final List<Path> program :
+                sources.stream().sorted().collect(groupingBy(Path::getParent)).values()) {
+            final Path unit = Files.write(
+                    released.resolve("unit.cpp"),
+                    program.stream().map(source -> "#include \"" + source + '"').toList());
             final Subprocess.Result compiled = Subprocess.of("c++", "-std=c++17", "-fsyntax-only", "-Werror")
-                    .arguments("-Icpp/include", "-isystem", "cpp/generated", source.toString())
+                    .arguments("-Icpp/include", "-isystem", "cpp/generated", unit.toString())
                     .in(ROOT)
                     .run();
 
