@@ -333,6 +333,8 @@ class KeeperRebuildLimitTest {
             while (!running.isEmpty() && running.getFirst().endNs <= nowNs()) {
                 running.removeFirst().result.complete(0L);
             }
+            // With an idle executor, the test kit assumes that copies run on real threads, and sleeps in every tick.
+            stowage.executor().execute(() -> {});
         }
 
         @Override
