@@ -5,7 +5,7 @@
 
   <groupId>io.stowage</groupId>
   <artifactId>stowage-parent</artifactId>
-  <version>0.8.0-SNAPSHOT</version>
+  <version>0.9.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Stowage</name>
   <description>The chunk manager of a distributed block store.</description>

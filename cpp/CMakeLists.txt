@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.20)
-project(Stowage VERSION 0.8.0 DESCRIPTION "Stowage's clients for storage daemons and extent managers" LANGUAGES CXX)
+project(Stowage VERSION 0.9.0 DESCRIPTION "Stowage's clients for storage daemons and extent managers" LANGUAGES CXX)
 
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)

@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.20)
 project(Volumes LANGUAGES CXX)
 
-find_package(Stowage 0.8 REQUIRED COMPONENTS extent_manager)
+find_package(Stowage 0.9 REQUIRED COMPONENTS extent_manager)
 
 add_executable(volumes commands.cpp disk_comparison.cpp disks.cpp files.cpp repairs.cpp replicas.cpp service.cpp table.cpp
                        volumes.cpp)

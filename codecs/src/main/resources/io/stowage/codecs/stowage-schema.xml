@@ -13,8 +13,8 @@
   Units: sizes are bytes, times are milliseconds of the log's clock unless the field says otherwise, ids are positive
   and 0 means none. Byte order is little endian.
 -->
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="io.stowage.codecs" id="5707" version="8"
-                   semanticVersion="0.8.0" description="Stowage protocol and log" byteOrder="littleEndian">
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="io.stowage.codecs" id="5707" version="9"
+                   semanticVersion="0.9.0" description="Stowage protocol and log" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="Precedes every message and gives its type and block length">
       <type name="blockLength" primitiveType="uint16" description="Length of the root block, bytes"/>

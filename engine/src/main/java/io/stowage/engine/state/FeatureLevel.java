@@ -144,8 +144,11 @@ public final class FeatureLevel {
      */
     public static final int V0_8 = 8;
 
+    /** Version 0.9. */
+    public static final int V0_9 = 9;
+
     /** The highest level that this build supports. */
-    public static final int NEWEST = V0_8;
+    public static final int NEWEST = V0_9;
 
     private static final int[] RELEASES = {
         version(0, 1),
@@ -155,7 +158,8 @@ public final class FeatureLevel {
         version(0, 5),
         version(0, 6),
         version(0, 7),
-        version(0, 8)
+        version(0, 8),
+        version(0, 9)
     };
 
     private FeatureLevel() {}
