@@ -63,7 +63,7 @@
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.6.1</agrona.version>
+    <agrona.version>2.7.2</agrona.version>
     <ascii-table.version>1.13.0</ascii-table.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
