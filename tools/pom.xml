@@ -78,21 +78,6 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.stowage</groupId>
-      <artifactId>stowage-sqlite</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.stowage</groupId>
-      <artifactId>stowage-postgres</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.stowage</groupId>
       <artifactId>stowage-testkit</artifactId>
       <scope>test</scope>

@@ -55,7 +55,7 @@ class ReportsTest {
         assertThat(ReportJson.text(report)).contains("1.5");
     }
 
-    static Object sample(final Type type) throws ReflectiveOperationException {
+    private static Object sample(final Type type) throws ReflectiveOperationException {
         if (SAMPLES.containsKey(type)) {
             return SAMPLES.get(type);
         }

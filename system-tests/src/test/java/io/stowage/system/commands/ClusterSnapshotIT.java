@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.faults.FreePorts;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
-import io.stowage.tools.released.SingleMemberCluster;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.UUID;

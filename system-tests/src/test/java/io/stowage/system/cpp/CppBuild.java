@@ -71,17 +71,6 @@ record CppBuild(Path directory) {
         return prefix;
     }
 
-    /** Compiles a program of one file with the link line of the releases, and returns it. */
-    Path link(final Path source) throws IOException {
-        make("stowage_extent_manager");
-        final Path program = directory.resolve(source.getFileName() + ".out");
-        Subprocess.of("c++", "-std=c++17", "-I" + SOURCES.resolve("include"), "-I" + SOURCES.resolve("generated"))
-                .arguments(source.toString(), "-o", program.toString(), "-L" + SHARED)
-                .arguments("-lstowage_extent_manager", "-lstowage", "-lssl", "-lcrypto", "-pthread")
-                .runChecked();
-        return program;
-    }
-
     Path volumeService() throws IOException {
         final Path program = directory.resolve("example").resolve("volumes");
         if (!Files.exists(program)) {
