@@ -54,7 +54,7 @@ jobs:
         run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # the upgrade tests build earlier releases
+          fetch-depth: 0 # the upgrade tests build the last release
       - uses: actions/setup-java@v6
         with:
           distribution: temurin

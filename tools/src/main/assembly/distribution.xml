@@ -63,12 +63,6 @@
       <outputDirectory>systemd</outputDirectory>
     </file>
     <file>
-      <!-- Its name in version 0.1, which scripts may copy. -->
-      <source>${project.basedir}/src/main/systemd/stowage.service</source>
-      <outputDirectory>systemd</outputDirectory>
-      <destName>stowage-member.service</destName>
-    </file>
-    <file>
       <source>${project.basedir}/../LICENSE</source>
       <outputDirectory>.</outputDirectory>
     </file>

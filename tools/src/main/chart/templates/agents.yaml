@@ -85,13 +85,10 @@ spec:
             - {name: DISKS, value: {{ clean .Values.agents.disks | quote }}}
             - {name: STOWAGE_AGENT_NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
             - {name: STOWAGE_AGENT_DATA_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
-            {{- /* An agent of 0.6 refuses variables that it does not know. */}}
-            {{- if not (.Values.image.tag | default "" | hasPrefix "0.6.") }}
             {{- if $requireMountPoints }}
             - {name: STOWAGE_AGENT_REQUIRE_MOUNT_POINTS, value: "true"}
             {{- else }}
             - {name: STOWAGE_AGENT_HOST_ROOT, value: /host}
-            {{- end }}
             {{- end }}
             {{- with include "stowage.settings" (list . "agents.settings" .Values.agents.settings $fixed) }}
             {{- trim . | nindent 12 }}

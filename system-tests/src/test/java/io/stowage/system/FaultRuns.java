@@ -10,7 +10,6 @@ import io.stowage.system.cluster.MembersPowerLoss;
 import io.stowage.system.cluster.MembersPowerLossIT;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.MemberNet;
-import io.stowage.system.fixture.ReleasedProgram;
 import io.stowage.system.fixture.SettableClock;
 import io.stowage.system.standalone.CrashCampaign;
 import io.stowage.system.standalone.Fault;
@@ -124,25 +123,23 @@ final class FaultRuns {
         final int times = Integer.parseInt(args[2]);
         final long seed = args.length > 3 ? Long.parseLong(args[3]) : System.nanoTime();
         System.out.println("seed " + seed + ", directory " + scratch);
-        for (final ReleasedProgram release : ReleasedProgram.values()) {
-            final Versions versions = Versions.build(release);
-            final Path directory = scratch.resolve(release.name());
-            final Object counts;
-            switch (args[1]) {
-                case "server" -> {
-                    try (Fault kill = Fault.kill(directory)) {
-                        counts = ServerUpgrade.run(kill, versions, times, seed, System.out::println);
-                    }
+        final Versions versions = Versions.build();
+        final Path directory = scratch.resolve("upgrade");
+        final Object counts;
+        switch (args[1]) {
+            case "server" -> {
+                try (Fault kill = Fault.kill(directory)) {
+                    counts = ServerUpgrade.run(kill, versions, times, seed, System.out::println);
                 }
-                case "members" -> {
-                    try (MemberFleet members = new MemberFleet(versions.released(), directory)) {
-                        counts = new MemberUpgrade(members, versions, seed, System.out::println).run(times);
-                    }
-                }
-                default -> throw new IllegalArgumentException(USAGE);
             }
-            System.out.println(String.join(" ", args) + ", from " + release + ": " + counts);
+            case "members" -> {
+                try (MemberFleet members = new MemberFleet(versions.released(), directory)) {
+                    counts = new MemberUpgrade(members, versions, seed, System.out::println).run(times);
+                }
+            }
+            default -> throw new IllegalArgumentException(USAGE);
         }
+        System.out.println(String.join(" ", args) + ": " + counts);
     }
 
     private static void setClocks(final Path scratch, final String[] args) throws Exception {

@@ -8,7 +8,6 @@ import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.MemberNet;
 import io.stowage.system.fixture.Program;
-import io.stowage.system.fixture.ReleasedProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -41,27 +40,8 @@ class SuspectedLeaderIT {
     @Tag("slow")
     void shouldKeepAHealthyLeader() throws IOException {
         try (MemberNet net = network();
-                MemberFleet fleet = start(Program.current(), net)) {
+                MemberFleet fleet = start(net)) {
             new Trial(net, fleet, fleet.awaitLeader()).run();
-        }
-    }
-
-    @Test
-    @Tag("long")
-    void shouldKeepAHealthyLeaderOfRelease06AndReplaceAKilledOne() throws IOException {
-        try (MemberNet net = network();
-                MemberFleet fleet = start(ReleasedProgram.V0_6.build(), net)) {
-            fleet.awaitCaughtUp();
-            final int leader = fleet.awaitLeader();
-            fleet.restart((leader + 1) % 3, Program.current());
-            fleet.restart((leader + 2) % 3, Program.current());
-
-            new Trial(net, fleet, leader).run();
-
-            fleet.process(leader).kill();
-            fleet.process((leader + 1) % 3).await(SUSPICION);
-            fleet.process((leader + 2) % 3).await(SUSPICION);
-            assertThat(fleet.awaitLeaderOtherThan(leader)).isNotEqualTo(leader);
         }
     }
 
@@ -139,9 +119,9 @@ class SuspectedLeaderIT {
         }
     }
 
-    private MemberFleet start(final Program program, final MemberNet net) {
+    private MemberFleet start(final MemberNet net) {
         return MemberFleet.secureInNetwork(
-                program,
+                Program.current(),
                 net,
                 scratch.resolve("files"),
                 "cluster.election-timeout=30s",

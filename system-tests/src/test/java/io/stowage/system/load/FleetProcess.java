@@ -11,15 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Runs {@link FleetProgram} in a separate process, with the current or a released SDK. */
+/** Runs {@link FleetProgram} in a separate process, with the current or the last release's SDK. */
 public final class FleetProcess implements AutoCloseable {
     private static final Path TESTS = Path.of("src", "test", "java");
-    private static final String FORMER_PACKAGE = "io.stowage.tools.faults";
 
     private final ServerProcess process;
 
@@ -42,12 +40,13 @@ public final class FleetProcess implements AutoCloseable {
     }
 
     /**
-     * Compiles {@link FleetProgram} into the directory {@code classes}, against a released SDK and that release's test
-     * fixtures. Returns the release's build with that directory on its class path.
+     * Compiles the last release's own {@link FleetProgram} and its fixtures into the directory {@code classes}. Returns
+     * the release's build with that directory on its class path.
      */
-    public static Program released(final ReleasedProgram release, final Path classes) {
-        final Program released = release.build();
-        final Path source = TESTS.resolve(FleetProgram.class.getName().replace('.', '/') + ".java");
+    public static Program released(final Path classes) {
+        final Program released = ReleasedProgram.build();
+        final Path sources = released.tools().resolveSibling("system-tests").resolve(TESTS);
+        final Path source = sources.resolve(FleetProgram.class.getName().replace('.', '/') + ".java");
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             final List<String> options = List.of(
@@ -57,7 +56,7 @@ public final class FleetProcess implements AutoCloseable {
                     "-cp",
                     String.join(File.pathSeparator, released.classPath()),
                     "-sourcepath",
-                    sourcePath(released, classes.resolve("sources")),
+                    sources.toString(),
                     "-d",
                     Files.createDirectories(classes).toString());
             if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjects(source))
@@ -71,36 +70,17 @@ public final class FleetProcess implements AutoCloseable {
     }
 
     /**
-     * Returns the compiler source path for a release's test fixtures. Releases up to 0.4 have them in another package,
-     * so they are first copied into {@code copies} with the package renamed.
-     */
-    private static String sourcePath(final Program released, final Path copies) throws IOException {
-        final Path tests = released.tools().resolve(TESTS);
-        final Path former = tests.resolve(FORMER_PACKAGE.replace('.', '/'));
-        if (!Files.isDirectory(former)) {
-            return released.tools()
-                    .resolveSibling("system-tests")
-                    .resolve(TESTS)
-                    .toString();
-        }
-        final String name = FleetProgram.class.getPackageName();
-        final Path directory = Files.createDirectories(copies.resolve(name.replace('.', '/')));
-        try (Stream<Path> sources = Files.list(former)) {
-            for (final Path source : sources.toList()) {
-                Files.writeString(
-                        directory.resolve(source.getFileName()),
-                        Files.readString(source).replace(FORMER_PACKAGE, name));
-            }
-        }
-        return copies + File.pathSeparator + tests;
-    }
-
-    /**
      * Starts {@link FleetProgram} in a new process with the build {@code program}, and waits until the server has
      * answered its first requests.
      */
     public static FleetProcess start(final Program program, final String... args) {
-        final ServerProcess process = ServerProcess.start(program, FleetProgram.class, args);
+        return start(List.of(), program, args);
+    }
+
+    /** The same, with more options for the JVM. */
+    public static FleetProcess start(final List<String> jvmOptions, final Program program, final String... args) {
+        final ServerProcess process =
+                ServerProcess.start(List.of(), jvmOptions, program, FleetProgram.class.getName(), args);
         process.await(FleetProgram.READY);
         return new FleetProcess(process);
     }

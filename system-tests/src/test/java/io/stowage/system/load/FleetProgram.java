@@ -15,9 +15,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A program that loads a server with all kinds of client: chunks that send keepalives, extent managers that allocate,
  * report and free, and an operator that runs queries. It runs until its standard input is closed, and then compares the
  * server's accounting with its own tables.
- *
- * <p>{@link FleetProcess} also compiles this file against each released SDK and that release's test fixtures, so it may
- * use only names that exist in all of them.
  */
 public final class FleetProgram {
     static final String READY = "the fleet is at work";

@@ -3,7 +3,6 @@ package io.stowage.system.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.Subprocess;
-import io.stowage.system.fixture.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -62,39 +61,6 @@ class InstallationIT {
         assertRunsWithItsStateOn("/opt/stowage/lib/runtime");
         run("sudo mkdir /usr/lib/jvm; sudo cp -a /opt/stowage/lib/runtime /usr/lib/jvm/25; sudo stowage-*/install");
         assertRunsWithItsStateOn("/usr/lib/jvm/25");
-    }
-
-    @Test
-    void shouldUpgradeATarballOfVersion04ThatWasInstalledManually() throws Exception {
-        machines.share(SelfContained.TARBALL.file());
-        Command.run("sh", "-ec", """
-                mkdir -p "$1/bin"
-                cd "$(dirname "$0")"
-                cp stowage "$1/bin"
-                cp -r tools/target/lib tools/src/main/conf tools/src/main/systemd "$1"
-                cp .mvn/find-jdk.sh tools/src/main/launcher/jvm.options "$1/lib"
-                """, ReleasedProgram.V0_4.build().tools().toString(), scratch + "/old");
-        machines.share(scratch.resolve("old"));
-        run("""
-                tar -xf stowage-*.tar.gz
-                sudo mkdir /usr/lib/jvm
-                sudo cp -r stowage-*/lib/runtime /usr/lib/jvm/25
-                sudo cp -r /share/old /opt/stowage
-                sudo ln -s /opt/stowage/bin/stowage /usr/local/bin/stowage
-                sudo useradd --system --home-dir /var/lib/stowage stowage
-                sudo install -d -m 700 -o stowage -g stowage /var/lib/stowage
-                sudo -u stowage stowage init --dir /var/lib/stowage
-                sudo cp /opt/stowage/systemd/stowage.service /etc/systemd/system/
-                sudo systemctl enable --now stowage
-                """);
-        machines.await(MACHINE, "curl -f localhost:5707/readyz");
-        storeState();
-
-        run("sudo stowage-*/install");
-
-        assertRunsWithItsStateOn("/opt/stowage/lib/runtime");
-        run("cmp stowage-*/systemd/stowage.service /etc/systemd/system/stowage.service");
-        assertThat(machines.property(MACHINE, "stowage-agent", "ActiveState")).isEqualTo("inactive");
     }
 
     @Test

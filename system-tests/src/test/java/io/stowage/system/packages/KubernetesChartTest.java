@@ -139,11 +139,6 @@ class KubernetesChartTest {
     }
 
     @Test
-    void shouldGiveAnOlderAgentNoVariableThatItRefuses() throws IOException {
-        assertThat(render("--set", "image.tag=0.6.0")).doesNotContain("STOWAGE_AGENT_REQUIRE_MOUNT_POINTS");
-    }
-
-    @Test
     void shouldPassSettingsToTheAgents() throws IOException {
         assertThat(render("--set", "agents.settings.agent.pool=fast", "-s", "templates/agents.yaml"))
                 .containsPattern("name: STOWAGE_AGENT_POOL\\s+value: \"fast\"");

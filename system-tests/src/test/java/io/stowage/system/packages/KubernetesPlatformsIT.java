@@ -4,6 +4,7 @@ import static io.stowage.system.packages.KubernetesManual.REFERENCE;
 import static io.stowage.system.packages.KubernetesNode.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.system.fixture.ReleasedProgram;
 import io.stowage.tools.cli.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no image was built")
 @Tag("long")
 class KubernetesPlatformsIT {
-    private static final String RELEASED_CHART = "\"$RESOURCES/../released/0.6/chart.tgz\"";
     private static final String AGENTS = "agents.nodeSelector.role=storage,agents.disks=/var/lib/disks";
     private static final String STATUS = "kubectl exec stowage-0 -- stowage status --timeout 120";
     private static final String FAMILIES = "kubectl get service stowage -o jsonpath={.spec.ipFamilies[*]}";
@@ -64,10 +64,11 @@ class KubernetesPlatformsIT {
 
     @Test
     void shouldUpgradeAReleasedChartWithIpv4First() throws IOException {
+        Files.copy(ReleasedProgram.chart(), scratch.resolve("released.tgz"));
         KubernetesNode.with(scratch, "IPv4 IPv6", node -> {
             prepareDisk(node);
             node.run("kubectl create -f $RESOURCES/backups.yaml");
-            node.run("helm install stowage " + RELEASED_CHART + " --set " + SMALL + ',' + AGENTS
+            node.run("helm install stowage released.tgz --set " + SMALL + ',' + AGENTS
                     + ",backup.claim=backups,backup.schedule=@yearly,image.tag=" + Version.text());
             node.awaitMembers(3);
             awaitChunk(node, "10.244.0.1");

@@ -91,7 +91,7 @@ class SystemdClusterIT {
 
     @Test
     void shouldLoseNoAcknowledgedWriteInARollingUpgradeFromTheLastRelease() throws IOException {
-        final Path released = ReleasedProgram.V0_7.debianPackage();
+        final Path released = ReleasedProgram.debianPackage();
         machines.share(released);
         installJava();
         runOnEach("sudo apt install ./" + released.getFileName());
@@ -99,7 +99,8 @@ class SystemdClusterIT {
         runOnEach("sudo install -o stowage -g stowage -m 600 stowage-files/* /etc/stowage/;"
                 + " sudo systemctl enable --now stowage stowage-agent");
         awaitHealthyChunks();
-        assertThat(machines.await(FIRST, operator("status --json"))).contains("\"level\":7,");
+        assertThat(machines.await(FIRST, operator("status --json")))
+                .contains("\"level\":" + ReleasedProgram.FEATURE_LEVEL + ',');
         startLoad();
 
         for (final String host : HOSTS) {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs rolling upgrades from a released version to this build and back, and then a final upgrade, under load. Each
+ * Runs rolling upgrades from the last release to this build and back, and then a final upgrade, under load. Each
  * member is stopped gracefully and restarted with the other build, followers first. After each restart the cluster must
  * hold every acknowledged reservation, and at the end all members must have the same history.
  */
@@ -112,7 +112,7 @@ public final class MemberUpgrade {
         // Get some replies first, because gaps are measured only from a session's first reply on.
         load.runRequests(REQUESTS);
         final int before = load.acknowledged();
-        final CompletableFuture<Void> restarted = CompletableFuture.runAsync(() -> restartProcess(member, program));
+        final CompletableFuture<Void> restarted = CompletableFuture.runAsync(() -> members.restart(member, program));
         load.runWhile(() -> !restarted.isDone());
         restarted.join();
         load.runRequests(REQUESTS);
@@ -124,19 +124,5 @@ public final class MemberUpgrade {
                 + TimeUnit.NANOSECONDS.toMillis(load.awaitChunks()) + " ms");
         load.reconcileAndReconnect();
         return gapNs;
-    }
-
-    /**
-     * Restarts a member, and starts a released version only once another member leads. Before 0.4, a restarted leader
-     * that was re-elected closed all sessions without notifying their clients, so that chunks timed out and allocations
-     * were refused. This build starts at once, and may be re-elected.
-     */
-    private void restartProcess(final int member, final Program program) {
-        members.process(member).stop();
-        if (program.equals(versions.released())) {
-            members.awaitLeaderOtherThan(member);
-        }
-        members.startWith(program, member);
-        members.awaitCaughtUp();
     }
 }

@@ -41,7 +41,7 @@ class OperatorsWeekIT {
     @Timeout(3_000)
     void shouldReturnToHealthAfterEachOperatorTask() throws Exception {
         BlockStoreFaults.assumePrograms();
-        try (MemberFleet fleet = MemberFleet.secure(ReleasedProgram.V0_3.build(), scratch.resolve("members"));
+        try (MemberFleet fleet = MemberFleet.secure(ReleasedProgram.build(), scratch.resolve("members"));
                 BlockStore store = overTls(fleet);
                 SecureSetup setup = new SecureSetup(fleet, scratch);
                 VolumeWorkloads workloads = new VolumeWorkloads(scratch, store, Long.getLong("tests.seed", 1))) {
@@ -50,7 +50,7 @@ class OperatorsWeekIT {
             store.runCommand("config", "set", "EM_SESSION_TIMEOUT_MS", "10s");
             store.await(() -> store.replicas().size() == VolumeWorkloads.EXTENTS ? "" : "not all extents are written");
 
-            week.step("upgrade from 0.3, one member at a time", setup::upgrade);
+            week.step("upgrade from the last release, one member at a time", setup::upgrade);
             week.step("start an agent", setup::startAgent);
             week.step("renew the certificates", setup::renewCertificates);
             week.step("add a node", store::addNode);

@@ -9,13 +9,12 @@ import io.stowage.system.load.FleetProcess;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests released SDKs against this build's servers, and this SDK against released servers. The server's accounting must
+ * Tests the last release's SDK against this build's servers, and the reverse. The server's accounting must
  * match the clients' tables.
  */
 @Tag("long")
@@ -26,24 +25,21 @@ class ReleasedClientIT {
     @TempDir
     private Path scratch;
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldServeReleasedClients(final ReleasedProgram release) {
-        serve(Program.current(), FleetProcess.released(release, scratch.resolve("classes")));
+    @Test
+    void shouldServeReleasedClients() {
+        serve(Program.current(), FleetProcess.released(scratch.resolve("classes")));
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldBeServedByAReleasedServer(final ReleasedProgram release) {
-        serve(release.build(), FleetProcess.current());
+    @Test
+    void shouldBeServedByAReleasedServer() {
+        serve(ReleasedProgram.build(), FleetProcess.current());
     }
 
     /** Released clients must keep working before, during and after a rolling upgrade of the members. */
-    @ParameterizedTest
-    @EnumSource
-    void shouldServeReleasedClientsInAClusterThatIsUpgraded(final ReleasedProgram release) {
-        final Versions versions = Versions.build(release);
-        final Program clients = FleetProcess.released(release, scratch.resolve("classes"));
+    @Test
+    void shouldServeReleasedClientsInAClusterThatIsUpgraded() {
+        final Versions versions = Versions.build();
+        final Program clients = FleetProcess.released(scratch.resolve("classes"));
         try (MemberFleet members = new MemberFleet(versions.released(), scratch.resolve("members"))) {
             members.awaitLeader();
             final String secrets = members.directory(0).resolve("secrets").toString();

@@ -9,40 +9,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the command line and agent of this build against released servers, and the reverse. */
+/** Tests the command line and agent of this build against the last release's servers, and the reverse. */
 @Tag("long")
 @Timeout(900)
 class ReleasedCommandsIT {
     @TempDir
     private Path scratch;
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldUseAReleasedServer(final ReleasedProgram release) {
-        useServer(Program.current(), release.build());
+    @Test
+    void shouldUseAReleasedServer() {
+        useServer(Program.current(), ReleasedProgram.build());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldServeReleasedCommands(final ReleasedProgram release) {
-        useServer(release.build(), Program.current());
+    @Test
+    void shouldServeReleasedCommands() {
+        useServer(ReleasedProgram.build(), Program.current());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldUseAReleasedCluster(final ReleasedProgram release) throws IOException {
-        useCluster(Program.current(), release.build());
+    @Test
+    void shouldUseAReleasedCluster() throws IOException {
+        useCluster(Program.current(), ReleasedProgram.build());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldServeReleasedCommandsInACluster(final ReleasedProgram release) throws IOException {
-        useCluster(release.build(), Program.current());
+    @Test
+    void shouldServeReleasedCommandsInACluster() throws IOException {
+        useCluster(ReleasedProgram.build(), Program.current());
     }
 
     private void useServer(final Program commands, final Program server) {
@@ -56,14 +51,7 @@ class ReleasedCommandsIT {
     private void useCluster(final Program commands, final Program server) throws IOException {
         try (MemberFleet members = new MemberFleet(server, Files.createDirectory(scratch.resolve("members")))) {
             members.awaitLeader();
-            // Remove the per-member secrets, which clients do not need and version 0.1 does not recognise.
-            final Path clientSecrets = Files.copy(members.directory(0).resolve("secrets"), scratch.resolve("secrets"));
-            Files.write(
-                    clientSecrets,
-                    Files.readAllLines(clientSecrets).stream()
-                            .filter(line -> !line.startsWith("MEMBER-"))
-                            .toList());
-            final String secrets = clientSecrets.toString();
+            final String secrets = members.directory(0).resolve("secrets").toString();
             final List<String> connectOptions = List.of("--connect", members.channel(), "--secrets", secrets);
             new Commands(commands, server, connectOptions, scratch).runAll();
         }

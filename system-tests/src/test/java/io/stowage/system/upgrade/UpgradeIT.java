@@ -14,14 +14,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests upgrading from each released version to this build, and rolling back while the feature level is held. */
+/** Tests upgrading from the last release to this build, and rolling back while the feature level is held. */
 @Tag("long")
 @Timeout(1_800)
 class UpgradeIT {
@@ -32,20 +30,12 @@ class UpgradeIT {
     @TempDir
     private Path scratch;
 
-    @BeforeAll
-    static void build() {
-        for (final ReleasedProgram release : ReleasedProgram.values()) {
-            release.build();
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void shouldUpgradeAndRollBackAKilledServer(final ReleasedProgram release) {
+    @Test
+    void shouldUpgradeAndRollBackAKilledServer() {
         final long seed = seed();
         final FaultCounts counts;
         try (Fault kill = Fault.kill(scratch.resolve("server"))) {
-            counts = ServerUpgrade.run(kill, Versions.build(release), KILLS, seed, System.out::println);
+            counts = ServerUpgrade.run(kill, Versions.build(), KILLS, seed, System.out::println);
         }
 
         System.out.println("kill -9, and on with the other program: " + counts);
@@ -55,11 +45,10 @@ class UpgradeIT {
         assertThat(counts.skippedSnapshots()).isZero();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void shouldUpgradeAndRollBackAClusterUnderLoad(final ReleasedProgram release) {
+    @Test
+    void shouldUpgradeAndRollBackAClusterUnderLoad() {
         final long seed = seed();
-        final Versions versions = Versions.build(release);
+        final Versions versions = Versions.build();
         final MemberUpgrade.Counts counts;
         try (MemberFleet members = new MemberFleet(versions.released(), scratch)) {
             counts = new MemberUpgrade(members, versions, seed, System.out::println).run(1);
@@ -74,10 +63,9 @@ class UpgradeIT {
      * Follows the steps of {@code docs/operating/upgrade.md} for a single server, with {@code upgrade.level} in its
      * configuration file.
      */
-    @ParameterizedTest
-    @EnumSource
-    void shouldUpgradeAndRollBackAsDocumented(final ReleasedProgram release) throws IOException {
-        final Program released = release.build();
+    @Test
+    void shouldUpgradeAndRollBackAsDocumented() throws IOException {
+        final Program released = ReleasedProgram.build();
         final Program current = Program.current();
         final Path directory = scratch.resolve("server");
         final Path copy = scratch.resolve("copy");

@@ -10,25 +10,21 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
  * The builds that an upgrade test switches between.
  *
- * @param released an earlier release.
+ * @param released the last release.
  * @param held this build with {@code upgrade.level = hold}, which allows a rollback.
  * @param current this build with its defaults, which raises the feature level.
  */
 public record Versions(Program released, Program held, Program current) {
-    /** The advice in an old version's refusal to start. Version 0.1 cannot name the required release. */
-    private static final Pattern UPGRADE_ADVICE = Pattern.compile("start (the newer release|Stowage [0-9.]+ or newer)");
-
-    /** Returns the builds for an upgrade from a release, building that release first if necessary. */
-    public static Versions build(final ReleasedProgram released) {
+    /** Returns the builds, building the release first if necessary. */
+    public static Versions build() {
         final Program current = Program.current();
-        return new Versions(released.build(), current.with("upgrade.level=hold"), current);
+        return new Versions(ReleasedProgram.build(), current.with("upgrade.level=hold"), current);
     }
 
     /**
@@ -39,7 +35,7 @@ public record Versions(Program released, Program held, Program current) {
         final Map<String, String> before = files(directory);
         try (ServerProcess refused = ServerProcess.serve(released, directory, 0)) {
             final int status = refused.awaitExit();
-            if (status == 0 || refused.output().stream().noneMatch(UPGRADE_ADVICE.asPredicate())) {
+            if (status == 0 || refused.output().stream().noneMatch(line -> line.contains("start Stowage"))) {
                 throw new AssertionError("the released program ended with " + status + ": " + refused.output());
             }
         }
