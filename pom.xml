@@ -32,6 +32,7 @@
     <module>engine</module>
     <module>server/fixtures</module>
     <module>client</module>
+    <module>sim/table</module>
     <module>testkit</module>
     <module>engine/scenario</module>
     <module>client/sqlite</module>
@@ -215,6 +216,11 @@
       <dependency>
         <groupId>io.stowage</groupId>
         <artifactId>stowage-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-memory-table</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -36,6 +36,10 @@
       <artifactId>stowage-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-memory-table</artifactId>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -27,6 +27,11 @@
       <artifactId>stowage-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-memory-table</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Users choose the version, so use only what JUnit 5 has. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

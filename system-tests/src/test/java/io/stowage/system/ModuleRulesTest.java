@@ -54,6 +54,7 @@ class ModuleRulesTest {
         "client,   codecs",
         "sqlite,   codecs client",
         "postgres, client",
+        "memory,   client",
         "testkit,  codecs engine client",
         "scenario, codecs engine client",
         "server,   codecs probe engine client",
@@ -62,7 +63,7 @@ class ModuleRulesTest {
         "planner,  codecs engine client scenario server common",
         "console,  codecs engine client server common planner",
         "agent,    codecs probe client",
-        "sim,      codecs model engine client scenario",
+        "sim,      codecs model engine client memory scenario",
         "system,   codecs client scenario faults",
         "tools,    codecs probe engine client scenario server common api planner console agent sim",
     })

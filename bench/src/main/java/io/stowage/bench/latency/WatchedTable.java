@@ -4,13 +4,16 @@ import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Coding;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Grants;
-import io.stowage.bench.load.MemoryTable;
+import io.stowage.bench.load.EmptyDisks;
+import io.stowage.bench.load.PackedRows;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.Segment;
 import io.stowage.client.keeper.StoredSegment;
+import io.stowage.memory.MemoryTable;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -23,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * An in-memory extent table whose progress counters other threads may read. It starts with extents concentrated on one
  * chunk of each rack, so that rebalancing and a rebuild have data to move.
  */
-final class WatchedTable extends MemoryTable {
+final class WatchedTable extends MemoryTable implements EmptyDisks {
     /** The mean number of initial segments on each preloaded chunk, about a tenth of the smallest chunk's capacity. */
     private static final int SEGMENTS_PER_CHUNK = 400;
 
@@ -46,6 +49,8 @@ final class WatchedTable extends MemoryTable {
      * @param chunks the chunk ids, indexed as in {@code shape}.
      */
     WatchedTable(final FleetShape shape, final int[] chunks) {
+        super(new PackedRows());
+        identity = null;
         watchedChunk = chunks[0];
         unlisted.set(chunks.length);
         watchedAddress = shape.ip(0);
@@ -57,12 +62,14 @@ final class WatchedTable extends MemoryTable {
                 final int rack = random.nextInt(shape.racksPerZone());
                 segments.add(new Segment(chunks[rack * FleetShape.ZONES + (id + i) % FleetShape.ZONES], false));
             }
-            save(new Extent(id, KIND, 0, segments));
+            final Extent extent = new Extent(id, KIND, 0, segments);
+            store(extent);
+            onWatchedChunk.addAndGet(countWatched(extent));
         }
     }
 
     @Override
-    public void save(final Extent extent) {
+    public void save(final Extent extent) throws IOException {
         final Extent before = extent(extent.id());
         super.save(extent);
         onWatchedChunk.addAndGet(countWatched(extent) - (before == null ? 0 : countWatched(before)));
@@ -83,7 +90,7 @@ final class WatchedTable extends MemoryTable {
     @Override
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
         unlisted.decrementAndGet();
-        return super.list(chunk);
+        return EmptyDisks.super.list(chunk);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.codecs.Role;
+import io.stowage.memory.MemoryTable;
 import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.admin.ServerCounter;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ final class DurableServer implements AutoCloseable {
      * {@code prefetchedExtents} placements in advance. It is closed with the server.
      */
     ExtentKeeper connectKeeper(final int prefetchedExtents) {
-        final ExtentKeeper keeper = ExtentKeeper.connect(keeperContext(new MemoryTable(), prefetchedExtents));
+        final ExtentTable table = new MemoryTable(new PackedRows()).withoutIdentity();
+        final ExtentKeeper keeper = ExtentKeeper.connect(keeperContext(table, prefetchedExtents));
         opened.push(keeper);
         return keeper;
     }
@@ -76,7 +78,7 @@ final class DurableServer implements AutoCloseable {
     private ExtentKeeper.Context keeperContext(final ExtentTable table, final int prefetchedExtents) {
         final Aeron own = server.connectAeron();
         opened.push(own);
-        final Disks emptyDisks = new MemoryTable();
+        final Disks emptyDisks = new EmptyDisks() {};
         return new ExtentKeeper.Context(server.session(own, Role.EXTENT_MANAGER, ++lastEm), table, emptyDisks)
                 .prefetch(prefetchedExtents, Long.MAX_VALUE);
     }

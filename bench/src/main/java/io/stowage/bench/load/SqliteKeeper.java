@@ -29,7 +29,7 @@ final class SqliteKeeper implements AutoCloseable {
             throws IOException {
         this.directory = directory;
         table = SqliteExtentTable.open(directory);
-        final DelayedTable delayed = new DelayedTable(table, commitDelayMs);
+        final SlowCommits delayed = new SlowCommits(table, commitDelayMs);
         if (commitDelayMs > 0) {
             table.commitOn(commit -> delayedWriter.execute(() -> {
                 delayed.delay();

@@ -3,6 +3,7 @@ package io.stowage.sim.store;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.codecs.Tier;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.MemoryDisks.Name;
 import java.io.IOException;

@@ -13,6 +13,7 @@ import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.MemoryDisks.Name;
 import java.io.IOException;

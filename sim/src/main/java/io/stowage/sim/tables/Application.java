@@ -8,7 +8,7 @@ import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.tables.Disk.Content;
 import io.stowage.sim.tables.Disk.Name;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.stowage.sim.tables;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.codecs.Tier;
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.tables.Disk.Content;
 import io.stowage.sim.tables.Disk.Name;
 import java.util.Collection;

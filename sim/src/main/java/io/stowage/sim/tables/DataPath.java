@@ -10,7 +10,7 @@ import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.tables.Disk.Content;
 import io.stowage.sim.tables.Disk.Name;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.stowage.sim.tables;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.TableIdentity;
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.stowage.client.keeper.RebuildPlan.Entry;
 import io.stowage.client.keeper.RebuildPlan.Outcome;
 import io.stowage.client.keeper.TableRebuild;
 import io.stowage.codecs.Tier;
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.VirtualSession;
 import java.io.IOException;
 import java.util.List;

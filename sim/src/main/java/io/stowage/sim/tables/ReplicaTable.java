@@ -2,7 +2,7 @@ package io.stowage.sim.tables;
 
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,12 +25,7 @@ sealed class ReplicaTable extends UnreliableTable {
 
         @Override
         public CompletableFuture<Void> recordWriteAsync(final long id, final long generation) {
-            final Extent extent = extent(id);
-            if (extent == null || extent.generation() == 0) {
-                return raiseGenerationAsync(id, generation);
-            }
-            raise(extent.withGeneration(Math.max(generation, extent.generation())));
-            return CompletableFuture.completedFuture(null);
+            return recordInMemoryAsync(id, generation);
         }
     }
 

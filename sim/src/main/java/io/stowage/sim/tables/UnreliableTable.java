@@ -3,7 +3,7 @@ package io.stowage.sim.tables;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.TableIdentity;
-import io.stowage.sim.store.DelayedTable;
+import io.stowage.memory.DelayedTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.LongFunction;

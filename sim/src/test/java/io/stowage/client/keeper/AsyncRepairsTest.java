@@ -2,8 +2,8 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.sim.store.DelayedTable;
-import io.stowage.sim.store.DelayedTable.Fate;
+import io.stowage.memory.DelayedTable;
+import io.stowage.memory.DelayedTable.Fate;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.Store;
 import java.util.List;

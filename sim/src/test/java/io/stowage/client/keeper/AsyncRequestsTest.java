@@ -8,7 +8,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
-import io.stowage.sim.store.DelayedTable.Fate;
+import io.stowage.memory.DelayedTable.Fate;
 import io.stowage.sim.store.MemoryDisks;
 import io.stowage.sim.store.Store;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.stowage.client.keeper;
 
 import io.stowage.client.blocking.TroubleRow;
 import io.stowage.codecs.TroubleKind;
-import io.stowage.sim.store.DelayedTable;
-import io.stowage.sim.store.DelayedTable.Fate;
+import io.stowage.memory.DelayedTable;
+import io.stowage.memory.DelayedTable.Fate;
 import io.stowage.sim.store.MemoryDisks;
 import io.stowage.sim.store.Store;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.sim.store.DelayedTable;
+import io.stowage.memory.DelayedTable;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.Store;
 import java.util.ArrayList;

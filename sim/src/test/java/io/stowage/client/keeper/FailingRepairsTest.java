@@ -3,8 +3,8 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ConfigKey;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.MemoryDisks;
-import io.stowage.sim.store.MemoryTable;
 import io.stowage.sim.store.Store;
 import java.io.IOException;
 import java.util.HashSet;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.MemoryDisks;
-import io.stowage.sim.store.MemoryTable;
 import io.stowage.sim.store.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,8 +7,8 @@ import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ConfigKey;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.MemoryDisks.Disk;
-import io.stowage.sim.store.MemoryTable;
 import io.stowage.sim.store.Require;
 import io.stowage.sim.store.Store;
 import java.io.IOException;

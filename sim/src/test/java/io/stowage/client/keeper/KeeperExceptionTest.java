@@ -11,7 +11,7 @@ import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
 import io.stowage.codecs.TroubleKind;
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.Store;
 import io.stowage.sim.store.TieredMemoryDisks;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.MemoryDisks;
-import io.stowage.sim.store.MemoryTable;
 import io.stowage.sim.store.Store;
 import java.io.IOException;
 import java.util.Random;

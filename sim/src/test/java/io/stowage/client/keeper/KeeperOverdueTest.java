@@ -2,7 +2,7 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.Store;
 import io.stowage.sim.store.TieredMemoryDisks;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
-import io.stowage.sim.store.MemoryTable;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.Require;
 import io.stowage.sim.store.Store;
 import io.stowage.sim.store.TieredMemoryDisks;

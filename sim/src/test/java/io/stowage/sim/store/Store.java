@@ -40,6 +40,7 @@ import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.stowage.testkit.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.testkit.replicas.MemoryTable.Commits;
+import io.stowage.testkit.replicas.StoreTable.Commits;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests a table that records each write by saving its extent. */
 class PlainTableTest extends ReplicaFixture {
     @Override
-    MemoryTable newTable() {
-        return new MemoryTable();
+    StoreTable newTable() {
+        return new StoreTable();
     }
 
     @ParameterizedTest
@@ -27,7 +27,7 @@ class PlainTableTest extends ReplicaFixture {
         stowage.await(write(id, 1, "b"));
 
         assertThat(chunks(id)).doesNotContain(down);
-        assertThat(table.afterCrash().extent(id)).isEqualTo(extent(id));
+        assertThat(table.onDisk(id)).isEqualTo(extent(id));
         assertReplicas(id, "ab");
     }
 
@@ -45,7 +45,6 @@ class PlainTableTest extends ReplicaFixture {
         stowage.await(write);
 
         assertThat(mark).isCompletedWithValue(true);
-        assertThat(Objects.requireNonNull(table.afterCrash().extent(id)).currentChunks())
-                .doesNotContain(damaged);
+        assertThat(Objects.requireNonNull(table.onDisk(id)).currentChunks()).doesNotContain(damaged);
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.codecs.Tier;
-import io.stowage.testkit.replicas.MemoryTable.Commits;
+import io.stowage.testkit.replicas.StoreTable.Commits;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -176,8 +176,7 @@ class ReplicaFailureTest extends ReplicaFixture {
         table.commits = Commits.STORED;
         stowage.await(write);
 
-        assertThat(Objects.requireNonNull(table.afterCrash().extent(id)).currentChunks())
-                .doesNotContain(down);
+        assertThat(Objects.requireNonNull(table.onDisk(id)).currentChunks()).doesNotContain(down);
     }
 
     @ParameterizedTest
@@ -194,7 +193,7 @@ class ReplicaFailureTest extends ReplicaFixture {
         table.commits = Commits.STORED;
         stowage.await(second);
 
-        assertThat(table.afterCrash().generation(id)).isPositive();
+        assertThat(Objects.requireNonNull(table.onDisk(id)).generation()).isPositive();
         assertReplicas(id, "ab");
     }
 

@@ -39,7 +39,7 @@ abstract class ReplicaFixture {
     private final Map<List<Object>, MemoryStorage> storages = new HashMap<>();
     private long lastId;
 
-    MemoryTable table = newTable();
+    StoreTable table = newTable();
     FaultyNetwork network;
     ExtentKeeper keeper;
     Replicas replicas;
@@ -59,8 +59,8 @@ abstract class ReplicaFixture {
         });
     }
 
-    MemoryTable newTable() {
-        return new MemoryTable.Recording();
+    StoreTable newTable() {
+        return new StoreTable.Recording();
     }
 
     final FaultyNetwork newNetwork() {
@@ -93,7 +93,7 @@ abstract class ReplicaFixture {
     }
 
     final void restart(final FaultyNetwork next) {
-        table = table.afterCrash();
+        table = table.asOnDisk();
         network = next;
         connect();
     }

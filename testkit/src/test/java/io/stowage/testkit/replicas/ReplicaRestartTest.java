@@ -7,7 +7,7 @@ import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.codecs.Tier;
-import io.stowage.testkit.replicas.MemoryTable.Commits;
+import io.stowage.testkit.replicas.StoreTable.Commits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +144,7 @@ class ReplicaRestartTest extends ReplicaFixture {
         final long unallocated = unwritten + 1;
         advance(2);
         final ExtentKeeper replaced = keeper;
-        final MemoryTable oldTable = table;
+        final StoreTable oldTable = table;
         restart();
         assertThat(allocate(KIND)).isEqualTo(unallocated);
         List.of(id, unwritten, unallocated).forEach(each -> stowage.await(write(each, 0, "new")));

@@ -2,28 +2,21 @@ package io.stowage.bench.load;
 
 import io.stowage.bench.fleet.Grants;
 import io.stowage.bench.harness.BenchException;
-import io.stowage.client.keeper.Chunk;
-import io.stowage.client.keeper.Copy;
-import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
-import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Segment;
-import io.stowage.client.keeper.StoredSegment;
-import java.io.IOException;
+import io.stowage.memory.ExtentRows;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application's extent table in memory, in arrays so that millions of extents do not burden the garbage collector. Ids are
- * small numbers, and every extent has three segments. No extent is ever written, so the disks are empty.
+ * Holds a table's extents in arrays, so that millions of them do not burden the garbage collector. Ids are small
+ * numbers. Every extent has three segments, and is never written.
  */
-public class MemoryTable implements ExtentTable, Disks {
+public final class PackedRows implements ExtentRows {
     private static final int WIDTH = Grants.REPLICAS;
     private static final int ROW = 1 + WIDTH;
     private static final int ROWS_PER_PAGE = 16_384;
@@ -36,19 +29,18 @@ public class MemoryTable implements ExtentTable, Disks {
      */
     private final List<int[]> pages = new ArrayList<>();
 
-    /** Creates an empty table. */
-    public MemoryTable() {}
+    public PackedRows() {}
 
     @Override
-    public Collection<Extent> extents() {
+    public List<Extent> all() {
         return IntStream.range(0, pages.size() * ROWS_PER_PAGE)
-                .mapToObj(this::extent)
+                .mapToObj(this::get)
                 .filter(Objects::nonNull)
                 .toList();
     }
 
     @Override
-    public @Nullable Extent extent(final long id) {
+    public @Nullable Extent get(final long id) {
         if (id / ROWS_PER_PAGE >= pages.size()) {
             return null;
         }
@@ -70,7 +62,7 @@ public class MemoryTable implements ExtentTable, Disks {
      * a node.
      */
     @Override
-    public void save(final Extent extent) {
+    public void put(final Extent extent) {
         final int id = Math.toIntExact(extent.id());
         while (pages.size() <= id / ROWS_PER_PAGE) {
             pages.add(new int[ROWS_PER_PAGE * ROW]);
@@ -91,27 +83,7 @@ public class MemoryTable implements ExtentTable, Disks {
     }
 
     @Override
-    public void remove(final long id) throws IOException {
-        throw new IOException("the benchmarks delete no extents");
-    }
-
-    @Override
-    public boolean wasDeleted(final long id) {
-        return false;
-    }
-
-    @Override
-    public CompletableFuture<Long> copy(final Copy copy) {
-        return CompletableFuture.completedFuture(0L);
-    }
-
-    @Override
-    public CompletableFuture<List<StoredSegment>> list(final Chunk chunk) {
-        return CompletableFuture.completedFuture(List.of());
-    }
-
-    @Override
-    public CompletableFuture<?> delete(final Chunk chunk, final long extent) {
-        return CompletableFuture.completedFuture(extent);
+    public void remove(final long id) {
+        throw new BenchException("the benchmarks delete no extents");
     }
 }

@@ -9,7 +9,7 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /** A table whose blocking commits take longer, like those of a distant or busy database. */
-record DelayedTable(ExtentTable table, long delayMs) implements ExtentTable {
+record SlowCommits(ExtentTable table, long delayMs) implements ExtentTable {
     void delay() {
         try {
             Thread.sleep(delayMs);

@@ -1,4 +1,4 @@
-package io.stowage.sim.store;
+package io.stowage.memory;
 
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentTable;
@@ -6,10 +6,7 @@ import io.stowage.client.keeper.TableIdentity;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +20,24 @@ public class MemoryTable implements ExtentTable {
     /** Null for a table that cannot store an identity. */
     public @Nullable TableIdentity identity = TableIdentity.UNASSIGNED;
 
-    private final Map<Long, Extent> saved = new TreeMap<>();
-    private final Map<Long, Extent> extents = new TreeMap<>();
+    private final ExtentRows saved;
+    private final ExtentRows extents;
 
+    public MemoryTable() {
+        saved = new SortedRows();
+        extents = new SortedRows();
+    }
+
+    /** Creates a table that holds each extent only once, in these rows. A simulated restart then loses nothing. */
+    public MemoryTable(final ExtentRows rows) {
+        saved = rows;
+        extents = rows;
+    }
+
+    /** Returns the table that a restart would find. */
     public MemoryTable asOnDisk() {
         final MemoryTable copy = emptyLikeThis();
-        copy.saved.putAll(saved);
-        copy.extents.putAll(saved);
+        saved.all().forEach(copy::store);
         copy.deleted.addAll(deleted);
         copy.identity = identity;
         return copy;
@@ -45,7 +53,7 @@ public class MemoryTable implements ExtentTable {
     }
 
     public void raise(final Extent extent) {
-        extents.put(extent.id(), extent);
+        extents.put(extent);
     }
 
     /** Returns the entry that a restart would find. */
@@ -55,7 +63,11 @@ public class MemoryTable implements ExtentTable {
 
     /** Stores an extent, or removes it if it is null, without changing what {@link #extent} returns. */
     protected void writeToDisk(final long id, final @Nullable Extent extent) {
-        saved.compute(id, (_, _) -> extent);
+        if (extent == null) {
+            saved.remove(id);
+        } else {
+            saved.put(extent);
+        }
     }
 
     public void removeFromMemory(final long id) {
@@ -64,7 +76,7 @@ public class MemoryTable implements ExtentTable {
 
     @Override
     public Collection<Extent> extents() {
-        return List.copyOf(extents.values());
+        return extents.all();
     }
 
     @Override
@@ -77,8 +89,14 @@ public class MemoryTable implements ExtentTable {
         if (isFull) {
             throw new IOException("no space left for the table");
         }
-        saved.put(extent.id(), extent);
-        extents.put(extent.id(), extent);
+        store(extent);
+    }
+
+    protected final void store(final Extent extent) {
+        saved.put(extent);
+        if (extents != saved) {
+            extents.put(extent);
+        }
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.stowage.sim.store;
+package io.stowage.memory;
 
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.TableIdentity;
@@ -115,6 +115,16 @@ public class DelayedTable extends MemoryTable {
                 apply(id, extent.withGeneration(Math.max(generation, extent.generation())), fate);
             }
         });
+    }
+
+    /** Records a write like the SQL tables: only an extent's first generation is durable before its next save. */
+    protected CompletableFuture<Void> recordInMemoryAsync(final long id, final long generation) {
+        final Extent extent = extent(id);
+        if (extent == null || extent.generation() == 0) {
+            return raiseGenerationAsync(id, generation);
+        }
+        raise(extent.withGeneration(Math.max(generation, extent.generation())));
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override
