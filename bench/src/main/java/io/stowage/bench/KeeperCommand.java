@@ -3,7 +3,7 @@ package io.stowage.bench;
 import io.stowage.bench.harness.Bounds;
 import io.stowage.bench.load.KeeperBenchmark;
 import io.stowage.bench.load.KeeperReport;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

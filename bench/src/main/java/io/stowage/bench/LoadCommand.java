@@ -9,7 +9,7 @@ import io.stowage.bench.load.TransportBenchmark;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.placement.chart.DurableChart;
 import io.stowage.bench.placement.peer.PeerBuild;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;

@@ -26,6 +26,7 @@ import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.command.LogPosition;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.local.Sender;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;

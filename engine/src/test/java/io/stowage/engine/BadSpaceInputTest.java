@@ -12,6 +12,7 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.EngineFixture.Change;
 import io.stowage.engine.EngineFixture.Row;
+import io.stowage.engine.state.Limits;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.RepositionKind;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.EngineFixture.Row;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

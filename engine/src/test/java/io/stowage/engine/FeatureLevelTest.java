@@ -10,6 +10,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.UnknownLevelException;
 import org.junit.jupiter.api.Test;
 

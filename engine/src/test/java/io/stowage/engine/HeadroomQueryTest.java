@@ -10,6 +10,7 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

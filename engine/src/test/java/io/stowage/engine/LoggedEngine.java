@@ -2,9 +2,11 @@ package io.stowage.engine;
 
 import io.stowage.codecs.*;
 import io.stowage.codecs.wire.Blank;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.LoggedLimits;
 import java.util.ArrayList;
 import java.util.List;

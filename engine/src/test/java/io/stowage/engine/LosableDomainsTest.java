@@ -7,6 +7,7 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.stowage.codecs.Provision;
 import io.stowage.codecs.RemoveChunkEncoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.EngineFixture.Row;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.table.TooManyRowsException;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;

@@ -9,6 +9,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SetMemberListEncoder;
 import io.stowage.codecs.wire.Blank;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -24,6 +24,7 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.EngineFixture.Change;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

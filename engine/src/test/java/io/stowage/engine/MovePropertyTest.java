@@ -12,6 +12,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TargetsReplyDecoder;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.MoveFixture.MoveReply;
+import io.stowage.engine.state.Limits;
 import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.Cluster;
 import io.stowage.model.placement.MoveRules;

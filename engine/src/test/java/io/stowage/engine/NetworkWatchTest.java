@@ -12,6 +12,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.explain.Explanation;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

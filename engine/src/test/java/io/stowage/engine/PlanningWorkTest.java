@@ -6,6 +6,7 @@ import io.stowage.engine.balance.BalanceTargets;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.legacy.LegacyHeadroom;
 import io.stowage.engine.snapshot.SnapshotLoader;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 import java.util.ArrayList;

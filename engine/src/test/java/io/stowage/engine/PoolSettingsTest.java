@@ -35,6 +35,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.SpaceClasses;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Setting;
 import java.util.ArrayList;
 import java.util.HashMap;

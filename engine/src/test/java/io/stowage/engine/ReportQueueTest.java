@@ -8,6 +8,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.SpaceCommandSender.SpaceKey;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.model.space.Amount;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.table.TableBuffer;
 import io.stowage.engine.table.TableMemory;
 import java.io.IOException;

@@ -2,8 +2,10 @@ package io.stowage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.engine.snapshot.SlicedStateHash;
 import io.stowage.engine.snapshot.SnapshotLoader;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableCorruption;

@@ -13,6 +13,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.SlotsFreedDecoder;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

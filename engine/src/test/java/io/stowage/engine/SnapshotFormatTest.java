@@ -31,6 +31,7 @@ import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.snapshot.SnapshotLayout;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.SpaceCommandSender.SpaceKey;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.model.space.Amount;
 import io.stowage.model.space.KeepAlive;

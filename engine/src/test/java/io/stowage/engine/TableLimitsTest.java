@@ -11,6 +11,7 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.SpaceCommandSender.Item;
 import io.stowage.engine.SpaceCommandSender.SpaceKey;
+import io.stowage.engine.state.Limits;
 import io.stowage.model.space.Amount;
 import java.util.ArrayList;
 import java.util.List;

@@ -20,6 +20,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SlotsFreedDecoder;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

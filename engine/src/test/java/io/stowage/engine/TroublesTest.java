@@ -16,6 +16,7 @@ import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Troubles;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.stowage.examples;
 
-import io.stowage.engine.Limits;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.StandaloneServer;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 
 /** Launches a test server that needs little memory, on free loopback ports. */

@@ -10,6 +10,7 @@ import io.stowage.server.admin.Metric;
 import io.stowage.server.admin.Metrics;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

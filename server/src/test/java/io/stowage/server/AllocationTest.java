@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.stowage.codecs.Role;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.config.SyncLevel;
+import io.stowage.server.standalone.StandaloneServer;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Objects;

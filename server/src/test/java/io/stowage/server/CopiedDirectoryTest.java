@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.server.config.UpgradePolicy;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.stowage.codecs.wire.HostPort;
+import io.stowage.server.driver.CrowdedDriver;
 import io.stowage.server.driver.HeartbeatThrottle;
 import java.io.IOException;
 import java.net.DatagramPacket;

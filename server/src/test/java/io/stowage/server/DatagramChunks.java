@@ -10,6 +10,7 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
+import io.stowage.server.config.IdleStrategyKind;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -13,6 +13,7 @@ import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.faults.Subprocess;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.snapshot.SnapshotSettings;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

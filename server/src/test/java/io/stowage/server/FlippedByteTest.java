@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.engine.Engine;
 import io.stowage.server.DamageTable.DamageOutcome;
 import io.stowage.server.journal.JournalException;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,6 +14,7 @@ import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.standalone.StandaloneServer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

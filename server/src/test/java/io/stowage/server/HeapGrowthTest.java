@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.Subprocess;
 import io.stowage.server.lifecycle.HeapWatch;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

@@ -7,6 +7,8 @@ import io.stowage.probe.CpuAffinity;
 import io.stowage.probe.CpuSet;
 import io.stowage.probe.Reading;
 import io.stowage.server.admin.ServerCounter;
+import io.stowage.server.config.MachineSettings;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

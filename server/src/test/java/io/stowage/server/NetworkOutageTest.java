@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;

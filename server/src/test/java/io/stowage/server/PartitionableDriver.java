@@ -6,6 +6,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.ext.DebugReceiveChannelEndpoint;
 import io.aeron.driver.ext.DebugSendChannelEndpoint;
 import io.aeron.driver.ext.LossGenerator;
+import io.stowage.server.config.IdleStrategyKind;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 

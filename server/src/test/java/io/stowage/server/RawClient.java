@@ -13,6 +13,7 @@ import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.SessionProof;
 import io.stowage.server.admin.ServerCounter;
+import io.stowage.server.standalone.StandaloneServer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;

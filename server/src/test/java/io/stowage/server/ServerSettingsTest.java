@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.server.admin.ServerCounter;
+import io.stowage.server.config.IdleStrategyKind;
+import io.stowage.server.driver.MediaContext;
+import io.stowage.server.lifecycle.ServerException;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

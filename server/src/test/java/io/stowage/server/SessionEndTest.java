@@ -13,6 +13,7 @@ import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.journal.JournalReader;
+import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.server.admin.ServerCounter;
+import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

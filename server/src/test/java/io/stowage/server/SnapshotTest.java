@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.faults.Sometimes;
+import io.stowage.server.host.ServerSummary;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.snapshot.LimitsFile;
@@ -15,6 +16,7 @@ import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotSettings;
 import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.config.IdleStrategyKind;
+import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 

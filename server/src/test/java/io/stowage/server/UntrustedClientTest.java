@@ -15,6 +15,7 @@ import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.server.session.SessionAdapter;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

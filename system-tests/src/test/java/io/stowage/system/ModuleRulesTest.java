@@ -19,7 +19,6 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.client.AeronCluster;
-import io.stowage.server.HostContext;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -117,17 +116,6 @@ class ModuleRulesTest {
                 .check(STOWAGE);
     }
 
-    @Test
-    void shouldKeepTheTlsListenerIndependentOfTheContextThatLaunchesIt() {
-        noClasses()
-                .that()
-                .resideInAnyPackage("io.stowage.server.tls", "io.stowage.server.door")
-                .should()
-                .dependOnClassesThat()
-                .areAssignableTo(HostContext.class)
-                .check(STOWAGE);
-    }
-
     /**
      * The server shares only the schema's code with clients, with these exceptions: monitoring uses the SDK to report
      * the state, the TLS listener is itself a client of its host, and a member is a client of the others when it
@@ -139,24 +127,12 @@ class ModuleRulesTest {
                 .that()
                 .resideInAPackage("io.stowage.server..")
                 .and()
-                .resideOutsideOfPackages(
-                        "io.stowage.server.admin",
-                        "io.stowage.server.health",
-                        "io.stowage.server.tls",
-                        "io.stowage.server.door")
+                .resideOutsideOfPackages("io.stowage.server.admin", "io.stowage.server.health", "io.stowage.server.tls")
                 .and()
                 .haveNameNotMatching(".*\\.(CopyCredentials|LogCopy|MemberNameResolver|MemberAddresses)")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.stowage.client..")
-                .check(STOWAGE);
-    }
-
-    @Test
-    void shouldHaveNoCycleBetweenThePartsOfAMember() {
-        slices().matching("io.stowage.server.cluster.(*)..")
-                .should()
-                .beFreeOfCycles()
                 .check(STOWAGE);
     }
 

@@ -6,7 +6,7 @@ import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Segment;
 import io.stowage.client.keeper.TableIdentity;
 import io.stowage.client.space.SpaceClass;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.stowage.tools;
 
 import io.stowage.common.config.Settings;
 import io.stowage.engine.Engine;
-import io.stowage.server.StandaloneServer;
 import io.stowage.server.cluster.ClusterMember;
+import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.Terminal;

@@ -2,7 +2,7 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.UpgradePolicy;
+import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.history.TimeText;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;

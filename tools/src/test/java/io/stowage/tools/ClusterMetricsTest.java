@@ -3,9 +3,9 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.log.LogEntry;

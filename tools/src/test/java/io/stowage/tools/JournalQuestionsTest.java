@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.RecordingLog;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.tools.cli.ExitCode;

@@ -2,7 +2,7 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.UpgradePolicy;
+import io.stowage.server.config.UpgradePolicy;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.faults.FreePorts;
-import io.stowage.server.UpgradePolicy;
+import io.stowage.server.config.UpgradePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package io.stowage.tools;
 
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RaiseLevelEncoder;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.log.LogEntry;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
-import io.stowage.server.journal.SyncLevel;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;

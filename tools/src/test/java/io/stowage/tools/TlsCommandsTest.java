@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.common.config.Settings;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.faults.Subprocess;
-import io.stowage.server.StandaloneServer;
+import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;

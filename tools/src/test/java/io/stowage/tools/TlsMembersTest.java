@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.common.config.Settings;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.cluster.ClusterMember;

@@ -3,8 +3,8 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.config.Settings;
-import io.stowage.engine.Limits;
-import io.stowage.server.StandaloneServer;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,12 +3,12 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.console.Console;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.faults.FreePorts;
-import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.ClusterMember;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.tools.cli.ExitCode;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -12,7 +12,7 @@ import io.stowage.bench.load.SessionCommander;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
 import io.stowage.codecs.Role;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.server.config.Key;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

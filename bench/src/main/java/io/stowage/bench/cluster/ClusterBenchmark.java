@@ -11,7 +11,7 @@ import io.stowage.bench.load.Sample;
 import io.stowage.bench.load.Traffic;
 import io.stowage.bench.output.Machine;
 import io.stowage.codecs.Role;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.stowage.bench.cluster;
 
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.Bounds;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.config.IdleStrategyKind;
+import io.stowage.server.config.SyncLevel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

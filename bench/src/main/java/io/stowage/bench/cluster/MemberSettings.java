@@ -1,11 +1,11 @@
 package io.stowage.bench.cluster;
 
 import io.stowage.bench.load.EchoReplies;
-import io.stowage.engine.Limits;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.admin.AdminSettings;
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.cluster.config.ClusterMemberContext;
+import io.stowage.server.config.IdleStrategyKind;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.snapshot.SnapshotSettings;
 import java.nio.file.Path;
 import java.util.HexFormat;

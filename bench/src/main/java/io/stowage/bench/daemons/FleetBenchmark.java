@@ -8,7 +8,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.server.MediaContext;
+import io.stowage.server.driver.MediaContext;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import java.io.PrintStream;

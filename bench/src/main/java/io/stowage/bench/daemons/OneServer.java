@@ -2,9 +2,9 @@ package io.stowage.bench.daemons;
 
 import io.stowage.bench.harness.Ports;
 import io.stowage.bench.harness.ServerProcess;
-import io.stowage.server.StandaloneServer;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.session.SecretsFile;
+import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 
 /** A standalone server, which is restarted on the same directory after a kill. */

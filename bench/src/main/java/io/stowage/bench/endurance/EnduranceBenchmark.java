@@ -3,7 +3,7 @@ package io.stowage.bench.endurance;
 import com.sun.management.ThreadMXBean;
 import io.stowage.bench.output.Machine;
 import io.stowage.engine.Engine;
-import io.stowage.engine.InvariantViolation;
+import io.stowage.engine.table.InvariantViolation;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;

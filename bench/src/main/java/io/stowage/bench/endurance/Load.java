@@ -6,9 +6,9 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.Tier;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import java.util.SplittableRandom;
 

@@ -9,11 +9,11 @@ import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
 import io.stowage.codecs.wire.SpaceClasses;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.local.Commander;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 
 /**
  * Builds a benchmark's cluster with real commands, sent by an operator on behalf of chunks and extent managers. Any

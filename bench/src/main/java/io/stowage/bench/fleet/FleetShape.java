@@ -1,6 +1,6 @@
 package io.stowage.bench.fleet;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 
 /**
  * The benchmark topology: 4 zones of up to 25 racks, with one chunk per node, and chunk sizes mixed 1:2:4 in every

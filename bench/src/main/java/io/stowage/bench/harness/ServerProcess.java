@@ -1,7 +1,7 @@
 package io.stowage.bench.harness;
 
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.server.MediaContext;
+import io.stowage.server.driver.MediaContext;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -14,7 +14,7 @@ import io.stowage.bench.placement.own.EnginePlacement;
 import io.stowage.bench.placement.own.RequestShape;
 import io.stowage.bench.placement.peer.JavaProgram;
 import io.stowage.bench.recover.RecoverBenchmark;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

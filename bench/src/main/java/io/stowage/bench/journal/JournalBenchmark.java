@@ -4,7 +4,7 @@ import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;

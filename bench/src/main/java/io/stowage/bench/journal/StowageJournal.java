@@ -1,8 +1,8 @@
 package io.stowage.bench.journal;
 
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
-import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 

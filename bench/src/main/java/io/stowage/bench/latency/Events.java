@@ -9,7 +9,7 @@ import io.stowage.bench.output.Numbers;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.codecs.Role;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;

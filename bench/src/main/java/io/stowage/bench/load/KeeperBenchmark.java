@@ -5,7 +5,7 @@ import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.journal.SyncBaseline;
 import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

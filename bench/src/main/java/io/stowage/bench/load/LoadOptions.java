@@ -1,7 +1,7 @@
 package io.stowage.bench.load;
 
 import io.stowage.bench.harness.Bounds;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,7 @@ import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

@@ -4,7 +4,7 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKeeper;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -13,7 +13,7 @@ import io.stowage.client.keeper.RebuildPlan;
 import io.stowage.client.keeper.TableRebuild;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.sqlite.SqliteExtentTable;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -9,7 +9,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.KeepAliveWriter;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import java.util.Objects;

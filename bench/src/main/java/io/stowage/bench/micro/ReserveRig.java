@@ -8,7 +8,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
 import org.agrona.DirectBuffer;

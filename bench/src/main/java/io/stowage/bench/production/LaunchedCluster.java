@@ -10,7 +10,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.server.MediaContext;
+import io.stowage.server.driver.MediaContext;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

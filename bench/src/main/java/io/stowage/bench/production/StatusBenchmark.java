@@ -16,7 +16,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
 import io.stowage.codecs.wire.SpaceClasses;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

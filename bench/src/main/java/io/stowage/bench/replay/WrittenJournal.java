@@ -6,9 +6,9 @@ import io.stowage.bench.fleet.Grants;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
-import io.stowage.server.journal.SyncLevel;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 

@@ -5,7 +5,7 @@ import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Numbers;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.io.IOException;

@@ -15,9 +15,9 @@ import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.codecs.wire.SegmentRowsWriter;
 import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.local.LocalEngine;
 import io.stowage.engine.local.Sender;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import java.util.Random;
 

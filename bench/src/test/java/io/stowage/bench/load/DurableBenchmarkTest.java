@@ -7,7 +7,7 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.DurableReport.Figures;
 import io.stowage.bench.placement.chart.DurableChart;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

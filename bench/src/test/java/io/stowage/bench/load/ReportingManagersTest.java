@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.Aeron;
 import io.stowage.codecs.Role;
-import io.stowage.engine.Limits;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.config.IdleStrategyKind;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.stowage.scenario;
 
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

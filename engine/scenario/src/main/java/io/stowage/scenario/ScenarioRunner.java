@@ -1,6 +1,6 @@
 package io.stowage.scenario;
 
-import io.stowage.engine.InvariantViolation;
+import io.stowage.engine.table.InvariantViolation;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;

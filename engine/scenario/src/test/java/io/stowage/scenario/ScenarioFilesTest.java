@@ -2,7 +2,7 @@ package io.stowage.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;

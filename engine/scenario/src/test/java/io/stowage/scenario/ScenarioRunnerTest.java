@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PipedReader;

@@ -3,7 +3,7 @@ package io.stowage.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.scenario.log.EntryLog;
 import io.stowage.scenario.log.LogEntry;
 import java.util.ArrayList;

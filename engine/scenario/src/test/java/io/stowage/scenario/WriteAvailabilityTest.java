@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RaiseLevelEncoder;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

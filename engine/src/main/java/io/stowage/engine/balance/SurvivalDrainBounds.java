@@ -2,11 +2,11 @@ package io.stowage.engine.balance;
 
 import io.stowage.codecs.Feasibility;
 import io.stowage.codecs.SurvivalRule;
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.RebuildHeadroom;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.spread.SpreadReports;
 import io.stowage.engine.spread.SpreadSums;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpreadTable;
 import io.stowage.engine.state.Tables;

@@ -1,10 +1,10 @@
 package io.stowage.engine.candidate;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;

@@ -2,9 +2,9 @@ package io.stowage.engine.chunk;
 
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;

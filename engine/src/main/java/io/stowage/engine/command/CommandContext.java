@@ -2,7 +2,6 @@ package io.stowage.engine.command;
 
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandHeaderDecoder;
-import io.stowage.engine.ReplySink;
 import org.agrona.DirectBuffer;
 
 /**

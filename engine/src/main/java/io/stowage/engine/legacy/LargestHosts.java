@@ -1,6 +1,6 @@
 package io.stowage.engine.legacy;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.Arrays;
 
 /**

@@ -1,7 +1,7 @@
 package io.stowage.engine.legacy;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.TopologyOrder;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.PoolTable;
 import java.util.Arrays;
 

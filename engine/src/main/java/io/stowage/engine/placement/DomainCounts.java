@@ -1,8 +1,8 @@
 package io.stowage.engine.placement;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Limits;
 
 /**
  * Counts an extent's segments in each failure domain of one level. A domain is identified by its first position in the

@@ -3,13 +3,13 @@ package io.stowage.engine.placement;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.SurvivalRule;
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.SurvivableSpace;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.placement.DomainPlaces.Counted;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 

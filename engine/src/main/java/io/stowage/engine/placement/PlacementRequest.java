@@ -1,6 +1,6 @@
 package io.stowage.engine.placement;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.table.RowTable;
 

@@ -1,11 +1,11 @@
 package io.stowage.engine.placement;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateViews;
 import io.stowage.engine.candidate.FreeSpaceIndex;
 import io.stowage.engine.candidate.MaxTree;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.table.RowTable;
 
 /**

@@ -1,9 +1,9 @@
 package io.stowage.engine.placement;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.Limits;
 
 /**
  * Precomputes the next extent's placement while the engine is idle, assuming that the next command repeats the last

@@ -1,8 +1,8 @@
 package io.stowage.engine.placement;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;

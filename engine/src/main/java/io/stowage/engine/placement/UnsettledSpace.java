@@ -1,10 +1,10 @@
 package io.stowage.engine.placement;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;

@@ -2,10 +2,10 @@ package io.stowage.engine.query;
 
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.Health;
-import io.stowage.engine.Limits;
 import io.stowage.engine.balance.BalanceTargets;
 import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 

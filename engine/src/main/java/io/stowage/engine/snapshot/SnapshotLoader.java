@@ -1,6 +1,6 @@
 package io.stowage.engine.snapshot;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TooManyRowsException;

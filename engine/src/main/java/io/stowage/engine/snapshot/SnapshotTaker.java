@@ -1,8 +1,8 @@
 package io.stowage.engine.snapshot;
 
-import io.stowage.engine.SnapshotSink;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
+import io.stowage.engine.table.SnapshotSink;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;

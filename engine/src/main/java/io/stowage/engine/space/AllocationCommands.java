@@ -3,9 +3,9 @@ package io.stowage.engine.space;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyEncoder;
 import io.stowage.codecs.Role;
-import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.table.RowTable;
 
 /**

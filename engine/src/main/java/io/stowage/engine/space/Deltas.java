@@ -1,9 +1,9 @@
 package io.stowage.engine.space;
 
 import io.stowage.codecs.Reason;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceRowTable;
 import io.stowage.engine.state.Tables;

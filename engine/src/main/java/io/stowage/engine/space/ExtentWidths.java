@@ -1,12 +1,12 @@
 package io.stowage.engine.space;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LayoutTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.SpaceClass;

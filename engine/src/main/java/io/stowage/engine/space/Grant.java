@@ -1,12 +1,12 @@
 package io.stowage.engine.space;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.NewDataLimit;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.placement.FunnelCount;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 
 /**

@@ -1,7 +1,7 @@
 package io.stowage.engine.space;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Setting;
 
 /**

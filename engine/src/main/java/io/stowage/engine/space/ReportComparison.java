@@ -1,8 +1,8 @@
 package io.stowage.engine.space;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.OpenReportTable;
 import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.SpaceRowTable;

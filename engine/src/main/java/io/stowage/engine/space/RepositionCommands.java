@@ -7,7 +7,6 @@ import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyEncoder;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.ExtentManagers;
 import io.stowage.engine.command.Replies;
@@ -15,6 +14,7 @@ import io.stowage.engine.slots.Slots;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 

@@ -3,11 +3,11 @@ package io.stowage.engine.space;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderEncoder;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.Limits;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.ExtentManagers;
 import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.table.RowTable;
 
 /**

@@ -1,8 +1,8 @@
 package io.stowage.engine.space;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Term;

@@ -1,6 +1,5 @@
 package io.stowage.engine.state;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 

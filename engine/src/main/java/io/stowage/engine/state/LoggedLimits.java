@@ -2,7 +2,6 @@ package io.stowage.engine.state;
 
 import io.stowage.codecs.LimitValuesDecoder;
 import io.stowage.codecs.LimitValuesEncoder;
-import io.stowage.engine.Limits;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that decide which commands are refused. From feature level 6, the log and the snapshots hold them. */

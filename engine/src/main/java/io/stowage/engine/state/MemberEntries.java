@@ -2,7 +2,6 @@ package io.stowage.engine.state;
 
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.SetMemberListDecoder;
-import io.stowage.engine.Limits;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

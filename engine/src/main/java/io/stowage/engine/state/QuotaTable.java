@@ -1,6 +1,5 @@
 package io.stowage.engine.state;
 
-import io.stowage.engine.QuotaVisitor;
 import io.stowage.engine.table.LongIndex;
 import io.stowage.engine.table.TableMemory;
 

@@ -1,7 +1,5 @@
 package io.stowage.engine.state;
 
-import io.stowage.engine.Limits;
-import io.stowage.engine.RepositionVisitor;
 import io.stowage.engine.table.LongIndex;
 import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package io.stowage.engine.state;
 
-import io.stowage.engine.HoldingVisitor;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
 import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;

@@ -2,12 +2,12 @@ package io.stowage.engine.stop;
 
 import io.stowage.codecs.Health;
 import io.stowage.codecs.StopBasis;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Mover;
 import io.stowage.engine.state.ExtentManagerTable.Safety;
 import io.stowage.engine.state.ExtentWidthTable;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.ReservationTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceClass;

@@ -1,7 +1,5 @@
 package io.stowage.engine.table;
 
-import io.stowage.engine.InvariantViolation;
-
 /**
  * Assertions that stay enabled in production. A violation stops the engine before it corrupts more state. A check that
  * passes builds no string.

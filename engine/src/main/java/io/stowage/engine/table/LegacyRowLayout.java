@@ -1,6 +1,5 @@
 package io.stowage.engine.table;
 
-import io.stowage.engine.SnapshotSink;
 import java.nio.ByteOrder;
 import net.openhft.hashing.Access;
 import net.openhft.hashing.LongHashFunction;

@@ -1,6 +1,5 @@
 package io.stowage.engine.table;
 
-import io.stowage.engine.SnapshotSink;
 import java.util.BitSet;
 import net.openhft.hashing.LongHashFunction;
 import org.agrona.DirectBuffer;

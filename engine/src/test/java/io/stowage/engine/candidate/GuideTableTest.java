@@ -2,7 +2,7 @@ package io.stowage.engine.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.table.TableMemory;
 import java.util.Arrays;
 import java.util.SplittableRandom;

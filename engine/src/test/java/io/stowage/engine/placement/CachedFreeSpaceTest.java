@@ -2,7 +2,7 @@ package io.stowage.engine.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -2,9 +2,9 @@ package io.stowage.engine.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.RebuildHeadroom.Level;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import java.util.ArrayList;
 import java.util.List;

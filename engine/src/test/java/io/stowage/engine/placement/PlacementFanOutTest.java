@@ -3,7 +3,7 @@ package io.stowage.engine.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import java.util.HashSet;
 import java.util.List;

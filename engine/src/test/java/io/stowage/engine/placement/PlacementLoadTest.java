@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ResultCode;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.model.placement.Chunk;
 import java.util.ArrayList;

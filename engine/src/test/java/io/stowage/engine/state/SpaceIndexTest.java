@@ -2,7 +2,6 @@ package io.stowage.engine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 import java.util.HashMap;

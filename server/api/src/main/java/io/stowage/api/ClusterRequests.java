@@ -6,21 +6,21 @@ import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.engine.Limits;
-import io.stowage.server.ServerException;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.log.LeaderSnapshot;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.health.MemberCensus;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.journal.JournalException;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.OutgoingBackup;
 import io.stowage.server.snapshot.SnapshotException;
 import io.stowage.server.snapshot.SnapshotFile;
+import io.stowage.server.tls.ListenerHost;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -33,14 +33,14 @@ import tools.jackson.databind.node.ObjectNode;
 final class ClusterRequests implements AutoCloseable {
     private static final int PIECE_BYTES = 1 << 20;
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private final HttpsLimits limits;
     private final String configuration;
     private final OutgoingBackup backup;
     private volatile ObjectNode lastMade = ok();
 
     /** Creates the handler. {@code configuration} is the text of the server's settings, which backups include. */
-    ClusterRequests(final DoorHost host, final HttpsLimits limits, final String configuration) {
+    ClusterRequests(final ListenerHost host, final HttpsLimits limits, final String configuration) {
         this.host = host;
         this.limits = limits;
         this.configuration = configuration;

@@ -4,12 +4,12 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.scenario.EventReader;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.events.EventHistory;
 import io.stowage.server.events.EventHistory.Cursor;
 import io.stowage.server.events.EventHistory.Event;
 import io.stowage.server.events.EventHistory.Page;
 import io.stowage.server.session.AuthenticatedClient;
+import io.stowage.server.tls.ListenerHost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,10 +43,10 @@ final class EventFeed {
      */
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private volatile boolean isStopping;
 
-    EventFeed(final DoorHost host) {
+    EventFeed(final ListenerHost host) {
         this.host = host;
     }
 

@@ -6,14 +6,14 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
-import io.stowage.server.door.HttpsSide;
 import io.stowage.server.http.HttpPipeline;
 import io.stowage.server.http.Request;
 import io.stowage.server.http.RequestDecoder;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.SessionContext;
+import io.stowage.server.tls.Caller;
+import io.stowage.server.tls.HttpsSide;
+import io.stowage.server.tls.ListenerHost;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class HttpsListener implements HttpsSide {
     static final String THREAD_NAME = "stowage-https";
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private final HttpsLimits limits;
     private final Credentials credentials;
     private final Map<Role, RequestQuota> quotas = new EnumMap<>(Role.class);
@@ -57,11 +57,11 @@ public final class HttpsListener implements HttpsSide {
             long sentAfterNs) {}
 
     /** Creates the listener. {@code configuration} is the text of the server's settings, which backups include. */
-    public HttpsListener(final DoorHost host, final String configuration) {
+    public HttpsListener(final ListenerHost host, final String configuration) {
         this(host, configuration, HttpsLimits.DEFAULT);
     }
 
-    HttpsListener(final DoorHost host, final String configuration, final HttpsLimits limits) {
+    HttpsListener(final ListenerHost host, final String configuration, final HttpsLimits limits) {
         this.host = host;
         this.limits = limits;
         final SessionContext settings = host.context().sessions();
@@ -181,7 +181,7 @@ public final class HttpsListener implements HttpsSide {
 
     private Refused redirectToLeader(final String target) {
         final int leader = host.leaderMember();
-        final String endpoint = leader < 0 ? "" : host.doorOf(leader);
+        final String endpoint = leader < 0 ? "" : host.tlsEndpointOf(leader);
         if (endpoint.isEmpty() && host.lacksMajority()) {
             final ObjectNode line = ApiResponse.line(
                             ResultCode.NOT_LEADER.name(),

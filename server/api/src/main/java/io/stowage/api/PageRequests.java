@@ -8,13 +8,13 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.http.Answer;
 import io.stowage.server.http.Request;
 import io.stowage.server.http.RequestDecoder;
 import io.stowage.server.http.Route;
 import io.stowage.server.session.AuthenticatedClient;
+import io.stowage.server.tls.Caller;
+import io.stowage.server.tls.ListenerHost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,11 +34,11 @@ final class PageRequests {
     private static final Pattern BASIC = Pattern.compile("(?i)basic +([a-z0-9+/]+)=*");
     private static final String CHALLENGE = "Basic realm=\"Stowage\"";
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private final Credentials credentials;
     private final Map<String, RequestQuota> queues = new ConcurrentHashMap<>();
 
-    PageRequests(final DoorHost host, final Credentials credentials) {
+    PageRequests(final ListenerHost host, final Credentials credentials) {
         this.host = host;
         this.credentials = credentials;
     }

@@ -12,8 +12,8 @@ import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.wire.Templates;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.session.RelayedOrigins;
+import io.stowage.server.tls.ListenerHost;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
@@ -41,7 +41,7 @@ final class PooledSession implements AutoCloseable {
     /** Discards events, which have no recipient on this session. */
     private static final FrameHandler DROP = (frame, offset, length) -> true;
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private final SessionKey sessionKey;
     private final Duration timeout;
     private final BooleanSupplier isStopping;
@@ -54,7 +54,7 @@ final class PooledSession implements AutoCloseable {
     private long sentAfterNs;
 
     PooledSession(
-            final DoorHost host,
+            final ListenerHost host,
             final SessionKey sessionKey,
             final Duration timeout,
             final BooleanSupplier isStopping) {

@@ -1,8 +1,8 @@
 package io.stowage.api;
 
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.Share;
+import io.stowage.server.tls.ListenerHost;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ final class SessionPool {
     private static final Logger LOG = LoggerFactory.getLogger(SessionPool.class);
     private static final long MAINTENANCE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private final HttpsLimits limits;
     private final Executor threads;
 
@@ -55,7 +55,7 @@ final class SessionPool {
         }
     }
 
-    SessionPool(final DoorHost host, final HttpsLimits limits, final Executor threads) {
+    SessionPool(final ListenerHost host, final HttpsLimits limits, final Executor threads) {
         this.host = host;
         this.limits = limits;
         this.threads = threads;

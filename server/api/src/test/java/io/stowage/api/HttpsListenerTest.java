@@ -18,11 +18,11 @@ import io.stowage.codecs.Role;
 import io.stowage.faults.Authority;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.ServerTarget;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.session.ClientIdentity;
 import io.stowage.server.session.ClientScope;
 import io.stowage.server.session.Refusals;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.tls.ListenerHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -423,7 +423,7 @@ class HttpsListenerTest {
     @Test
     void shouldRedirectToTheLeader() {
         final AtomicInteger leader = new AtomicInteger(2);
-        final DoorHost.Leadership follower = new DoorHost.Leadership() {
+        final ListenerHost.Leadership follower = new ListenerHost.Leadership() {
             @Override
             public boolean isLeading() {
                 return false;
@@ -435,12 +435,12 @@ class HttpsListenerTest {
             }
 
             @Override
-            public String doorOf(final int member, final int ownPort) {
+            public String tlsEndpointOf(final int member, final int ownPort) {
                 return "m" + member + ".example.org:5709";
             }
         };
         server.replace(host -> new HttpsListener(
-                new DoorHost(host.context(), host.clusterId(), "aeron:ipc", follower, null, host.errors()), ""));
+                new ListenerHost(host.context(), host.clusterId(), "aeron:ipc", follower, null, host.errors()), ""));
 
         final Response answer = connect().get("/v1/space?chunk=1", manager);
 
@@ -457,7 +457,7 @@ class HttpsListenerTest {
     @Test
     void shouldReportNoMajorityIfLeadershipIsLostDuringARequest() {
         final AtomicInteger leaderChecks = new AtomicInteger();
-        final DoorHost.Leadership deposed = new DoorHost.Leadership() {
+        final ListenerHost.Leadership deposed = new ListenerHost.Leadership() {
             @Override
             public boolean isLeading() {
                 return leaderChecks.getAndIncrement() == 0;
@@ -474,13 +474,13 @@ class HttpsListenerTest {
             }
 
             @Override
-            public String doorOf(final int member, final int ownPort) {
+            public String tlsEndpointOf(final int member, final int ownPort) {
                 return "";
             }
         };
         // With another cluster's id, the listener gets no session with its server.
         server.replace(host -> new HttpsListener(
-                new DoorHost(host.context(), new UUID(7, 7), "aeron:ipc", deposed, null, host.errors()), ""));
+                new ListenerHost(host.context(), new UUID(7, 7), "aeron:ipc", deposed, null, host.errors()), ""));
 
         assertThat(connect().get("/v1/status", manager).statusAndMessage()).startsWith("503 no majority");
     }
@@ -527,9 +527,9 @@ class HttpsListenerTest {
 
     private LeaderStub installLeaderStub(final int em) {
         final LeaderStub leadership = new LeaderStub();
-        final DoorHost real = server.host();
-        final DoorHost member =
-                new DoorHost(real.context(), real.clusterId(), "aeron:ipc", leadership, null, real.errors());
+        final ListenerHost real = server.host();
+        final ListenerHost member =
+                new ListenerHost(real.context(), real.clusterId(), "aeron:ipc", leadership, null, real.errors());
         server.replace(host -> new HttpsListener(member, ""));
         opened.add(() -> {
             server.replace(host -> new HttpsListener(host, ""));
@@ -540,7 +540,7 @@ class HttpsListenerTest {
     }
 
     /** A stub that always claims to be the leader, and can simulate being re-elected. */
-    private static final class LeaderStub implements DoorHost.Leadership {
+    private static final class LeaderStub implements ListenerHost.Leadership {
         volatile int ownMember = -1;
         private volatile long electedNs = System.nanoTime();
 
@@ -569,7 +569,7 @@ class HttpsListenerTest {
         }
 
         @Override
-        public String doorOf(final int member, final int ownPort) {
+        public String tlsEndpointOf(final int member, final int ownPort) {
             return "";
         }
     }

@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.stowage.codecs.Role;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.faults.Authority;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.StandaloneServer;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
-import io.stowage.server.door.HttpsSide;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
+import io.stowage.server.standalone.StandaloneServer;
+import io.stowage.server.tls.Caller;
+import io.stowage.server.tls.HttpsSide;
+import io.stowage.server.tls.ListenerHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class HttpsTestServer implements AutoCloseable {
 
     private final StandaloneServer server;
 
-    private volatile @Nullable DoorHost host;
+    private volatile @Nullable ListenerHost host;
     private volatile @Nullable HttpsSide listener;
     private volatile @Nullable Channel newestConnection;
     private boolean isDefault = true;
@@ -74,7 +74,7 @@ final class HttpsTestServer implements AutoCloseable {
                 .set(Key.TLS_KEY, serverCertificate.key().toString());
     }
 
-    private static HttpsSide defaultListener(final DoorHost host) {
+    private static HttpsSide defaultListener(final ListenerHost host) {
         return new HttpsListener(host, "");
     }
 
@@ -172,7 +172,7 @@ final class HttpsTestServer implements AutoCloseable {
         return server.tlsPort();
     }
 
-    DoorHost host() {
+    ListenerHost host() {
         return Objects.requireNonNull(host);
     }
 
@@ -185,7 +185,7 @@ final class HttpsTestServer implements AutoCloseable {
      * Replaces the HTTPS listener for new connections, discarding the previous listener's sessions and cached
      * responses.
      */
-    void replace(final Function<DoorHost, HttpsSide> next) {
+    void replace(final Function<ListenerHost, HttpsSide> next) {
         Objects.requireNonNull(listener).close();
         listener = next.apply(host());
         isDefault = false;
@@ -203,7 +203,7 @@ final class HttpsTestServer implements AutoCloseable {
         }
     }
 
-    private HttpsSide open(final DoorHost listenerContext) {
+    private HttpsSide open(final ListenerHost listenerContext) {
         host = listenerContext;
         listener = defaultListener(listenerContext);
         return new HttpsSide() {

@@ -148,7 +148,7 @@ final class RawHttpsClient implements AutoCloseable {
         final ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int read = in.read(); read != '\n'; read = in.read()) {
             if (read < 0) {
-                throw new EOFException("the door closed the connection");
+                throw new EOFException("the listener closed the connection");
             }
             line.write(read);
         }

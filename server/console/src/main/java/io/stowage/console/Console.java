@@ -1,8 +1,8 @@
 package io.stowage.console;
 
-import io.stowage.server.HostContext;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.admin.HostView;
+import io.stowage.server.host.HostContext;
 import io.stowage.server.http.Route;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.stowage.console;
 
 import io.stowage.client.MemberAnswer;
 import io.stowage.common.connect.ServerConnection;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.MemberCensus;

@@ -3,7 +3,7 @@ package io.stowage.planner;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.common.text.UserInput;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

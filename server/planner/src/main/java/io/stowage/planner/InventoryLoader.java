@@ -6,7 +6,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.Setting;
 import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.Inventory;

@@ -4,7 +4,7 @@ import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.TargetRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.common.text.Json;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.PoolRedundancy;
 import io.stowage.planner.inventory.Range;

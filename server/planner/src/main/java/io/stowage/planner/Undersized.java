@@ -1,7 +1,7 @@
 package io.stowage.planner;
 
 import io.stowage.common.text.Text;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.Inventory;
 import io.stowage.planner.inventory.Place;

@@ -6,7 +6,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.StatusReplyEncoder;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;

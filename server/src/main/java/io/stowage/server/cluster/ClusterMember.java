@@ -1,9 +1,10 @@
 package io.stowage.server.cluster;
 
-import io.stowage.server.ServerException;
-import io.stowage.server.ServerSummary;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.service.MemberProgress;
 import io.stowage.server.cluster.start.MemberAssembly;
+import io.stowage.server.host.ServerSummary;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.tls.TlsListener;
 import org.jspecify.annotations.Nullable;
 

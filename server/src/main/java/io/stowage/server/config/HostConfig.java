@@ -1,7 +1,7 @@
 package io.stowage.server.config;
 
-import io.stowage.engine.Limits;
-import io.stowage.server.ServerException;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.lifecycle.ServerException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;

@@ -2,10 +2,7 @@ package io.stowage.server.config;
 
 import io.aeron.driver.ThreadingMode;
 import io.stowage.codecs.wire.Protocol;
-import io.stowage.engine.Limits;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.UpgradePolicy;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.engine.state.Limits;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.stowage.server.config;
 
 import io.aeron.logbuffer.LogBufferDescriptor;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 

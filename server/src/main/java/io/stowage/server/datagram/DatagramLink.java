@@ -1,6 +1,6 @@
 package io.stowage.server.datagram;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.lifecycle.Wakeups;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;

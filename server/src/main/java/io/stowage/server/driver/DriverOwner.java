@@ -1,6 +1,5 @@
 package io.stowage.server.driver;
 
-import io.stowage.server.MediaContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

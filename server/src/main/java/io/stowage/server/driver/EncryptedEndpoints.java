@@ -1,7 +1,7 @@
 package io.stowage.server.driver;
 
 import io.aeron.driver.MediaDriver;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.server.encryption.MemberEncryption;
 import org.jspecify.annotations.Nullable;
 

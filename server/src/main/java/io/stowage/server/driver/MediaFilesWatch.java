@@ -1,7 +1,7 @@
 package io.stowage.server.driver;
 
 import io.aeron.CncFileDescriptor;
-import io.stowage.server.HostFailedException;
+import io.stowage.server.lifecycle.HostFailedException;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.File;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.stowage.server.driver;
 
-import io.stowage.server.CrowdedDriver;
 import io.stowage.server.session.SessionContext;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.stowage.server.driver;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.probe.linux.Errno;
 import io.stowage.probe.linux.ErrorNumbers;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.net.Inet6Address;

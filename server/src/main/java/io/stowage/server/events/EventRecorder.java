@@ -2,7 +2,7 @@ package io.stowage.server.events;
 
 import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.stowage.server.files;
 
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.stowage.client.MemberAnswer;
 import io.stowage.client.RollCall;
 import io.stowage.client.SessionContext;
 import io.stowage.codecs.wire.HostPort;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

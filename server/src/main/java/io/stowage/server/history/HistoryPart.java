@@ -1,7 +1,7 @@
 package io.stowage.server.history;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.health.Figures;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalIndex;

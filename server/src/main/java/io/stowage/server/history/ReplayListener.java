@@ -2,7 +2,7 @@ package io.stowage.server.history;
 
 import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.server.journal.JournalEntryHandler;
 import org.agrona.DirectBuffer;
 

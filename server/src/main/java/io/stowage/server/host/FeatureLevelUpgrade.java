@@ -3,7 +3,7 @@ package io.stowage.server.host;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.UnknownLevelException;
-import io.stowage.server.UpgradePolicy;
+import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.journal.JournalDirectoryLock;
 
 /**

@@ -2,18 +2,11 @@ package io.stowage.server.host;
 
 import io.aeron.CommonContext;
 import io.stowage.engine.Engine;
-import io.stowage.server.HostContext;
-import io.stowage.server.HostFailedException;
-import io.stowage.server.ServerException;
-import io.stowage.server.ServerSummary;
 import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.audit.AuditLog;
-import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.DoorHost;
-import io.stowage.server.door.TlsEndpoint;
 import io.stowage.server.driver.MediaFilesWatch;
 import io.stowage.server.driver.SystemLimits;
 import io.stowage.server.files.OwnerOnly;
@@ -24,15 +17,19 @@ import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.DiskProbe;
 import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.lifecycle.HeapWatch;
+import io.stowage.server.lifecycle.HostFailedException;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.lifecycle.ResourceStack;
 import io.stowage.server.lifecycle.ServerErrorLog;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.lifecycle.ServingChecks;
 import io.stowage.server.lifecycle.StallWatch;
 import io.stowage.server.relay.RelayLink;
 import io.stowage.server.session.FileWatch;
 import io.stowage.server.snapshot.DiskSpace;
 import io.stowage.server.snapshot.SnapshotSchedule;
+import io.stowage.server.tls.ListenerHost;
+import io.stowage.server.tls.TlsEndpoint;
 import io.stowage.server.tls.TlsListener;
 import java.nio.file.Files;
 import java.util.Map;
@@ -77,7 +74,7 @@ public final class Host {
         this.ctx = ctx;
         this.errors = new ErrorRelay(ctx.errorHandler());
         this.diskFaults = new DiskFaults(ctx.directory());
-        this.disk = new DiskSpace(ctx.directory(), ctx.journal(), ctx.snapshots(), ctx instanceof ClusterMemberContext);
+        this.disk = new DiskSpace(ctx.directory(), ctx.journal(), ctx.snapshots(), ctx.membership() != null);
         this.authenticationMonitor = new AuthenticationMonitor(ctx.sessions(), errors);
         this.checks = new ServingChecks(
                 cause -> errors.onError(diagnose("it cannot serve, and gave up waiting for " + cause)));
@@ -256,12 +253,12 @@ public final class Host {
     public void openTls(
             final UUID clusterId,
             final String channel,
-            final DoorHost.Leadership leadership,
-            final DoorHost.@Nullable ChunkWay chunks,
+            final ListenerHost.Leadership leadership,
+            final ListenerHost.@Nullable ChunkWay chunks,
             final @Nullable RelayLink relay) {
         final TlsEndpoint endpoint = ctx.tlsEndpoint();
         if (endpoint != null) {
-            final DoorHost listenerContext = new DoorHost(ctx, clusterId, channel, leadership, chunks, errors);
+            final ListenerHost listenerContext = new ListenerHost(ctx, clusterId, channel, leadership, chunks, errors);
             listenerContext.events(status.events());
             listenerContext.pages(pages);
             listenerContext.storage(status.storage);

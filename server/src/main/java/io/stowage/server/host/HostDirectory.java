@@ -4,13 +4,10 @@ import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.engine.Engine;
-import io.stowage.server.HostContext;
-import io.stowage.server.ServerException;
-import io.stowage.server.StandaloneServer;
-import io.stowage.server.cluster.ClusterMemberContext;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.lifecycle.ResourceStack;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.StorageStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +65,8 @@ public final class HostDirectory {
         final JournalDirectoryLock lock = opened.keep(
                 JournalDirectoryLock.acquire(directory, ctx.journal().epochClock()));
         requireNotHandedOver(directory);
-        if (ctx instanceof ClusterMemberContext member) {
+        final HostContext.Membership member = ctx.membership();
+        if (member != null) {
             requireNoServerState(directory);
             claimForCluster(directory, lock, member.clusterId());
             requireSameMember(directory, member.memberId());
@@ -123,20 +121,24 @@ public final class HostDirectory {
      * Throws if a server's replayed state is invalid or contradicts its settings, or if the disk is too full. Call
      * before the server writes anything.
      */
-    public static void requireValidState(final StandaloneServer.Context ctx, final Engine engine) {
+    public static void requireValidState(
+            final HostContext<?> ctx,
+            final Engine engine,
+            final @Nullable UUID expectedCluster,
+            final boolean startsAfresh) {
         final Path directory = ctx.directory();
         if (engine.position() > 0 && !engine.isStarted()) {
             throw new ServerException("the journal in " + directory
                     + " does not begin with the start of a cluster; it belongs to another program, or its"
                     + " beginning is missing: restore it from a backup");
         }
-        if (engine.isStarted() && ctx.startAfresh().length > 0) {
+        if (engine.isStarted() && startsAfresh) {
             throw new ServerException("the directory " + directory
                     + " already has a state and cannot be started afresh: start the server without that option, or"
                     + " choose an empty directory");
         }
         if (engine.isStarted()) {
-            requireCluster(directory, new UUID(engine.clusterHigh(), engine.clusterLow()), ctx.clusterId());
+            requireCluster(directory, new UUID(engine.clusterHigh(), engine.clusterLow()), expectedCluster);
         }
         requireSpace(directory, ctx.journal().minFreeBytes());
     }

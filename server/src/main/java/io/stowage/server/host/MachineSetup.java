@@ -5,7 +5,7 @@ import io.stowage.probe.CpuAffinity;
 import io.stowage.probe.CpuSet;
 import io.stowage.probe.MemoryPages;
 import io.stowage.probe.Reading;
-import io.stowage.server.MachineSettings;
+import io.stowage.server.config.MachineSettings;
 import java.lang.foreign.MemorySegment;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package io.stowage.server.ingress;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 

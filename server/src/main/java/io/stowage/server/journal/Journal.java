@@ -2,6 +2,7 @@ package io.stowage.server.journal;
 
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

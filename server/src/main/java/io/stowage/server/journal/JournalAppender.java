@@ -1,5 +1,6 @@
 package io.stowage.server.journal;
 
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;

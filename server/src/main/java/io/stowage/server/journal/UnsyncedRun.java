@@ -1,6 +1,7 @@
 package io.stowage.server.journal;
 
 import io.stowage.codecs.wire.DurableFiles;
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,6 @@ package io.stowage.server.lifecycle;
 import io.aeron.archive.client.ArchiveException;
 import io.stowage.probe.linux.Errno;
 import io.stowage.probe.linux.ErrorNumbers;
-import io.stowage.server.HostFailedException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;

@@ -1,6 +1,5 @@
 package io.stowage.server.lifecycle;
 
-import io.stowage.server.HostFailedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.agrona.ErrorHandler;

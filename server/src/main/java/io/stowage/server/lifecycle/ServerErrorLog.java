@@ -1,7 +1,6 @@
 package io.stowage.server.lifecycle;
 
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.server.ServerException;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
 import java.nio.file.Files;

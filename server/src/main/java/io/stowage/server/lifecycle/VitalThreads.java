@@ -1,6 +1,5 @@
 package io.stowage.server.lifecycle;
 
-import io.stowage.server.HostFailedException;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

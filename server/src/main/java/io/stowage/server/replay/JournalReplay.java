@@ -1,7 +1,7 @@
 package io.stowage.server.replay;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.server.journal.JournalEntryHandler;
 import io.stowage.server.journal.JournalReader;
 import java.nio.file.Path;

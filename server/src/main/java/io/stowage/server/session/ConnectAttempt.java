@@ -1,5 +1,7 @@
 package io.stowage.server.session;
 
+import io.stowage.server.config.HostLiterals;
+
 /**
  * A client's connect request, and where it came from.
  *
@@ -12,7 +14,7 @@ record ConnectAttempt(
         int aeronSessionId, ClientClaim claim, ResponseChannel channel, int responseStreamId, String source) {
     /** Returns whether both the source and the response channel are on this machine. */
     boolean isLocal() {
-        return channel.loopback() && (source.isEmpty() || ResponseChannel.isLoopback(source));
+        return channel.loopback() && (source.isEmpty() || HostLiterals.isLoopback(source));
     }
 
     /** Returns whether replies would go to a remote address other than the request's source. */

@@ -2,6 +2,7 @@ package io.stowage.server.session;
 
 import io.aeron.ChannelUri;
 import io.stowage.codecs.wire.HostPort;
+import io.stowage.server.config.HostLiterals;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,6 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
     private static final String IPC_MEDIA = "ipc";
     private static final String UDP_MEDIA = "udp";
     private static final String ENDPOINT = "endpoint";
-    private static final String LOCALHOST = "localhost";
 
     /** Parses a channel URI, or returns null if it is invalid or not allowed. */
     public static @Nullable ResponseChannel parse(final String text) {
@@ -48,7 +48,7 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
             return null;
         }
         final String host = HostPort.bracketed(target.host());
-        final @Nullable InetAddress address = addressOf(host);
+        final @Nullable InetAddress address = HostLiterals.addressOf(host);
         if (target.port() == 0 || address == null || address.isAnyLocalAddress() || address.isMulticastAddress()) {
             return null;
         }
@@ -60,34 +60,9 @@ public record ResponseChannel(String uri, String host, boolean loopback) {
         return uri + (host.isEmpty() ? '?' : '|') + "term-length=" + termBufferLength;
     }
 
-    /** Returns whether the text is a literal loopback address or {@code localhost}. */
-    public static boolean isLoopback(final String literal) {
-        final InetAddress address = addressOf(literal);
-        return address != null && address.isLoopbackAddress();
-    }
-
-    /**
-     * Returns whether a host is a literal address, with or without brackets, or {@code localhost}, rather than a name
-     * that could resolve elsewhere.
-     */
-    public static boolean isAddress(final String host) {
-        return host.startsWith("[") || addressOf(host) != null;
-    }
-
     /** Returns whether replies would go to the given literal address. */
     boolean isAt(final String literal) {
-        final InetAddress address = addressOf(literal);
-        return address != null && address.equals(addressOf(host));
-    }
-
-    private static @Nullable InetAddress addressOf(final String host) {
-        if (LOCALHOST.equals(host)) {
-            return InetAddress.getLoopbackAddress();
-        }
-        try {
-            return InetAddress.ofLiteral(host);
-        } catch (final IllegalArgumentException notAnAddress) {
-            return null;
-        }
+        final InetAddress address = HostLiterals.addressOf(literal);
+        return address != null && address.equals(HostLiterals.addressOf(host));
     }
 }

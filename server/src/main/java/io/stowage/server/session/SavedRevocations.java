@@ -2,7 +2,7 @@ package io.stowage.server.session;
 
 import io.stowage.codecs.RevocationKind;
 import io.stowage.codecs.wire.DurableFiles;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.stowage.server.session;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.SecretsReader;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

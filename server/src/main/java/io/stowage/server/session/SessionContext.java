@@ -1,8 +1,8 @@
 package io.stowage.server.session;
 
-import io.stowage.server.ServerException;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
+import io.stowage.server.lifecycle.ServerException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;

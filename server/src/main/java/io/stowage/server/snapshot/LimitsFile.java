@@ -3,16 +3,17 @@ package io.stowage.server.snapshot;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.engine.Limits;
-import io.stowage.server.ServerException;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,16 @@ public final class LimitsFile {
                             + FileErrors.describe(e) + "); correct it, or restore it from a backup",
                     e);
         }
+    }
+
+    /** Returns the lines of {@code limits} that differ from {@code other}, for a message; empty if there are none. */
+    public static String difference(final Limits limits, final Limits other) {
+        final HostConfig values = new HostConfig().limits(limits);
+        final HostConfig otherValues = new HostConfig().limits(other);
+        return KEYS.stream()
+                .filter(key -> values.number(key) != otherValues.number(key))
+                .map(key -> key.path() + " = " + values.number(key))
+                .collect(Collectors.joining(", "));
     }
 
     /**

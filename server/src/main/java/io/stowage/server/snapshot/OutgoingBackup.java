@@ -1,7 +1,7 @@
 package io.stowage.server.snapshot;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.replay.JournalReplay;
 import java.io.IOException;
 import java.io.RandomAccessFile;

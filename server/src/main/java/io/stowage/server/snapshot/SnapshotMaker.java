@@ -1,8 +1,8 @@
 package io.stowage.server.snapshot;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.snapshot.SnapshotCheck;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalFailedException;

@@ -2,8 +2,8 @@ package io.stowage.server.snapshot;
 
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.snapshot.SnapshotCheck;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.table.TooManyRowsException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.stowage.server.standalone;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.admin.StateQueries;

@@ -1,16 +1,15 @@
 package io.stowage.server.standalone;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.LoggedLimits;
-import io.stowage.server.ServerException;
-import io.stowage.server.StandaloneServer;
-import io.stowage.server.UpgradePolicy;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.audit.AuditLog;
+import io.stowage.server.config.SyncLevel;
+import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.host.NewChunkIds;
@@ -19,7 +18,7 @@ import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
 import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalReader;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.snapshot.LimitsFile;
@@ -69,7 +68,7 @@ record RecoveredState(
                         + LimitsFile.of(ctx.directory()));
             }
             replay(ctx, journal, engine, progress);
-            HostDirectory.requireValidState(ctx, engine);
+            HostDirectory.requireValidState(ctx, engine, ctx.clusterId(), ctx.startAfresh().length > 0);
             // After a restore of older files, they would pass for states of the log that is written from here on.
             final Path aside = new SnapshotStore(ctx.directory()).setHistoryAsideBeyond(engine.position());
             if (aside != null) {

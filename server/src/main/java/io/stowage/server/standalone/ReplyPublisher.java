@@ -5,7 +5,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.session.RefusalFrame;

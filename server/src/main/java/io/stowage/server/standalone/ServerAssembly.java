@@ -6,19 +6,16 @@ import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.ServerException;
-import io.stowage.server.StandaloneServer;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.admin.ServerCounters;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.datagram.DatagramListener;
 import io.stowage.server.datagram.RegistrationPacer;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.driver.EmbeddedDriver;
 import io.stowage.server.driver.MediaFilesWatch;
@@ -34,6 +31,7 @@ import io.stowage.server.journal.JournalDurability;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.lifecycle.ErrorRelay;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.lifecycle.VitalThreads;
 import io.stowage.server.replay.ReplayProgress;
 import io.stowage.server.session.Authorisation;
@@ -47,6 +45,7 @@ import io.stowage.server.snapshot.Retention;
 import io.stowage.server.snapshot.SnapshotException;
 import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.server.tls.ListenerHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -182,9 +181,10 @@ public final class ServerAssembly implements AutoCloseable {
         this.agent = new ServerAgent(ctx, aeron, driverInvoker, host, state, clients, counters);
         host.watchSecrets();
         this.invoker = ctx.useAgentInvoker() ? new AgentInvoker(errors, null, agent) : null;
-        final DoorHost.ChunkWay chunks = datagrams == null
+        final ListenerHost.ChunkWay chunks = datagrams == null
                 ? null
-                : new DoorHost.ChunkWay(datagrams, new StandaloneDatagramHost(table, counters, ctx.maxCommandBytes()));
+                : new ListenerHost.ChunkWay(
+                        datagrams, new StandaloneDatagramHost(table, counters, ctx.maxCommandBytes()));
         this.datagramListener =
                 chunks == null || udp == null ? null : openDatagramListener(ctx, udp, high, low, chunks, errors);
         if (datagramListener != null) {
@@ -205,7 +205,7 @@ public final class ServerAssembly implements AutoCloseable {
             ctx.terminationHook().run();
         });
         run(errors);
-        host.openTls(state.clusterId(), Protocol.IPC_CHANNEL, DoorHost.Leadership.ALONE, chunks, null);
+        host.openTls(state.clusterId(), Protocol.IPC_CHANNEL, ListenerHost.Leadership.ALONE, chunks, null);
         status.endedBy(this::failure);
         status.leadsWhen(this::isRunning);
         status.waitsFor(this::notReadyReason);
@@ -380,7 +380,7 @@ public final class ServerAssembly implements AutoCloseable {
             final UdpEndpoint udp,
             final long clusterHigh,
             final long clusterLow,
-            final DoorHost.ChunkWay chunks,
+            final ListenerHost.ChunkWay chunks,
             final ErrorHandler errors) {
         final UdpEndpoint listenEndpoint = new UdpEndpoint(udp.host(), ctx.datagramPort());
         try {

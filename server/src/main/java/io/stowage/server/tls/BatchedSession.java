@@ -1,6 +1,5 @@
 package io.stowage.server.tls;
 
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.relay.ClientRelay;
 import io.stowage.server.relay.RelayedClient;
 import io.stowage.server.session.AccessControl;
@@ -12,10 +11,10 @@ import org.agrona.DirectBuffer;
 /** Connects a TLS client's session to the leader's {@link ClientRelay}. */
 final class BatchedSession implements TlsClientSession.Upstream, ClientRelay.Connection {
     private final TlsClientSession session;
-    private final DoorHost host;
+    private final ListenerHost host;
     private final ClientRelay.Session relayed;
 
-    BatchedSession(final TlsClientSession session, final DoorHost host, final ClientRelay relay) {
+    BatchedSession(final TlsClientSession session, final ListenerHost host, final ClientRelay relay) {
         final ClientOrigin origin = ClientOrigin.ofTls(Objects.requireNonNull(session.client));
         this.session = session;
         this.host = host;

@@ -1,7 +1,6 @@
 package io.stowage.server.tls;
 
 import io.netty.channel.Channel;
-import io.stowage.server.door.Caller;
 import io.stowage.server.session.AccessControl;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.Share;

@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.stowage.codecs.wire.Framing;
-import io.stowage.server.door.DoorHost;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,11 +15,11 @@ final class DeferredHandshakes {
     /** A follower waits this much longer: chunks try all members, and disconnect once the leader has accepted them. */
     private static final long FOLLOWER_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private final Map<ChannelHandlerContext, ByteBuf> hellos = new LinkedHashMap<>();
     private long startingNs;
 
-    DeferredHandshakes(final DoorHost host) {
+    DeferredHandshakes(final ListenerHost host) {
         this.host = host;
     }
 

@@ -14,8 +14,6 @@ import io.stowage.codecs.SessionCloseDecoder;
 import io.stowage.codecs.SessionKeepAliveDecoder;
 import io.stowage.codecs.wire.Framing;
 import io.stowage.engine.Engine;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.relay.ClientRelay;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.EndReason;
@@ -52,7 +50,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
             ResultCode.NOT_READY, Reason.NONE, "the first frames have to be ConnectRequest and ChallengeResponse");
 
     private final FrameServer server;
-    private final DoorHost host;
+    private final ListenerHost host;
     private final FrameHandshakes handshakes;
     private final SessionContext settings;
     private final int maxCommandLength;
@@ -74,7 +72,7 @@ final class FrameConnection extends ChannelInboundHandlerAdapter {
     private boolean isClosing;
 
     FrameConnection(
-            final FrameServer server, final FrameHandshakes handshakes, final DoorHost host, final Caller caller) {
+            final FrameServer server, final FrameHandshakes handshakes, final ListenerHost host, final Caller caller) {
         this.server = server;
         this.host = host;
         this.handshakes = handshakes;

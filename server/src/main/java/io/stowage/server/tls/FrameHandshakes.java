@@ -6,8 +6,6 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Framing;
 import io.stowage.codecs.wire.SessionProof;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.relay.ClientRelay;
 import io.stowage.server.session.Admission;
 import io.stowage.server.session.ClientClaim;
@@ -35,7 +33,7 @@ final class FrameHandshakes {
     private static final Refusal TABLE_FULL =
             new Refusal(ResultCode.BUSY, Reason.TOO_MANY_SESSIONS, "tls.max-connections are open");
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private final FrameServer server;
     private final SessionContext settings;
     private final Admission admission;
@@ -43,7 +41,7 @@ final class FrameHandshakes {
     private final ProofFrame answer = new ProofFrame();
     private long lastId;
 
-    FrameHandshakes(final DoorHost host, final FrameServer server) {
+    FrameHandshakes(final ListenerHost host, final FrameServer server) {
         this.host = host;
         this.server = server;
         this.settings = host.context().sessions();
@@ -156,7 +154,8 @@ final class FrameHandshakes {
     private void redirectToLeader(final TlsClientSession session) {
         // Clients read any detail as the leader's endpoint.
         final Reason reason = host.lacksMajority() ? Reason.NO_MAJORITY : Reason.NONE;
-        session.connection.end(session, new Refusal(ResultCode.NOT_LEADER, reason, host.doorOf(host.leaderMember())));
+        session.connection.end(
+                session, new Refusal(ResultCode.NOT_LEADER, reason, host.tlsEndpointOf(host.leaderMember())));
     }
 
     private static boolean isLocal(final Caller caller) {

@@ -2,8 +2,6 @@ package io.stowage.server.tls;
 
 import io.stowage.client.StowageException;
 import io.stowage.codecs.Role;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.lifecycle.Wakeups;
 import io.stowage.server.relay.ClientRelay;
 import io.stowage.server.relay.RelayLink;
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * listener thread.
  */
 final class FrameServer {
-    private final DoorHost host;
+    private final ListenerHost host;
     private final AccessControl access;
     private final FrameHandshakes handshakes;
     private final StandbyStreams standbys;
@@ -39,8 +37,8 @@ final class FrameServer {
     private long nowNs;
     private long seenRevocationChanges;
 
-    FrameServer(final DoorHost host, final @Nullable RelayLink link) {
-        final DoorHost.ChunkWay route = host.chunks();
+    FrameServer(final ListenerHost host, final @Nullable RelayLink link) {
+        final ListenerHost.ChunkWay route = host.chunks();
         this.host = host;
         this.access = host.context().sessions().access();
         this.link = link;
@@ -196,7 +194,7 @@ final class FrameServer {
             hasRelayed = false;
             wakeups.consensus().wake();
         }
-        final DoorHost.ChunkWay route = host.chunks();
+        final ListenerHost.ChunkWay route = host.chunks();
         if (route != null && route.link().hasRequests()) {
             wakeups.service().wake();
         }

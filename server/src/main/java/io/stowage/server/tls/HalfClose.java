@@ -5,7 +5,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.stowage.server.door.Caller;
 import io.stowage.server.http.HttpPipeline;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

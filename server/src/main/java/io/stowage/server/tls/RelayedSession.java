@@ -9,7 +9,6 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.engine.Engine;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.ingress.RequestValidator;
 import io.stowage.server.relay.ClientRelay;
 import io.stowage.server.session.ClientClaim;
@@ -36,7 +35,7 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
     private static final int MAX_QUERIES = 512;
 
     private final TlsClientSession session;
-    private final DoorHost host;
+    private final ListenerHost host;
     private final long ticket;
     private final AsyncConnect connect;
     private @Nullable StowageClient client;
@@ -45,7 +44,7 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
     private boolean hasOffered;
     private boolean isClosed;
 
-    RelayedSession(final TlsClientSession session, final DoorHost host) {
+    RelayedSession(final TlsClientSession session, final ListenerHost host) {
         final ClientClaim claim = session.claim;
         this.session = session;
         this.host = host;

@@ -3,7 +3,6 @@ package io.stowage.server.tls;
 import io.stowage.client.AsyncConnect;
 import io.stowage.client.StowageClient;
 import io.stowage.codecs.Role;
-import io.stowage.server.door.DoorHost;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class SessionProbe implements AutoCloseable {
     private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private @Nullable AsyncConnect attempt;
     private long dueNs = System.nanoTime() + DELAY_NS;
     private volatile boolean isProbing;
 
-    SessionProbe(final DoorHost host) {
+    SessionProbe(final ListenerHost host) {
         this.host = host;
     }
 

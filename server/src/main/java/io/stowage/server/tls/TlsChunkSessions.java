@@ -6,7 +6,6 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Engine;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.session.EndReason;
 import io.stowage.server.session.Refusal;
 import io.stowage.server.session.Share;
@@ -81,7 +80,7 @@ final class TlsChunkSessions implements MessageHandler {
         }
     }
 
-    TlsChunkSessions(final DoorHost.ChunkWay route, final int maxSessions) {
+    TlsChunkSessions(final ListenerHost.ChunkWay route, final int maxSessions) {
         this.link = route.link().branch();
         this.host = route.host();
         this.maxSessions = maxSessions;

@@ -14,13 +14,9 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.stowage.codecs.wire.Framing;
-import io.stowage.server.ServerException;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
-import io.stowage.server.door.HttpsSide;
-import io.stowage.server.door.ListenerSettings;
 import io.stowage.server.driver.SystemLimits;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.lifecycle.ServingChecks;
 import io.stowage.server.lifecycle.Wakeups;
 import io.stowage.server.relay.RelayLink;
@@ -75,7 +71,7 @@ public final class TlsListener implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 10_000;
     private static final long CLOSE_NOTIFY_TIMEOUT_MS = 200;
 
-    private final DoorHost host;
+    private final ListenerHost host;
     private final Certificates certificates;
     private final Connections connections;
     private final FrameServer frames;
@@ -106,9 +102,9 @@ public final class TlsListener implements AutoCloseable {
     private volatile int port;
     private volatile boolean isClosed;
 
-    private TlsListener(final DoorHost host, final Certificates certificates, final @Nullable RelayLink relay) {
+    private TlsListener(final ListenerHost host, final Certificates certificates, final @Nullable RelayLink relay) {
         final ListenerSettings ctx = host.context();
-        final Function<DoorHost, HttpsSide> httpsFactory = ctx.https();
+        final Function<ListenerHost, HttpsSide> httpsFactory = ctx.https();
         this.host = host;
         this.certificates = certificates;
         // Leaked connections must not take the file descriptors of handshakes, the log and the admin listener.
@@ -130,7 +126,7 @@ public final class TlsListener implements AutoCloseable {
      * @throws ServerException if the address or the TLS files cannot be used.
      */
     public static TlsListener open(
-            final InetSocketAddress address, final DoorHost host, final @Nullable RelayLink relay) {
+            final InetSocketAddress address, final ListenerHost host, final @Nullable RelayLink relay) {
         final TlsListener opened = new TlsListener(host, new Certificates(host.context()), relay);
         opened.thread.start();
         try {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aeron.cluster.ConsensusModule;
 import io.stowage.client.OwnDriver;
 import io.stowage.faults.FreePorts;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -11,6 +11,7 @@ import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.faults.Authority;
 import io.stowage.server.RawTlsClient;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.config.Key;
 import io.stowage.server.journal.JournalEntryHandler;
 import io.stowage.server.journal.JournalReader;

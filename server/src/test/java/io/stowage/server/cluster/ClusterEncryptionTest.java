@@ -19,6 +19,7 @@ import io.stowage.codecs.RevocationKind;
 import io.stowage.codecs.Role;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.config.EncryptionMode;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.driver.EncryptedEndpoints;
 import io.stowage.server.encryption.EncryptionWatch;
 import io.stowage.server.encryption.MemberEncryption;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.server.PartitionableDriver;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.session.Secrets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

@@ -12,6 +12,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.FrameBuilder;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -14,6 +14,7 @@ import io.stowage.faults.Authority;
 import io.stowage.server.DatagramChunks;
 import io.stowage.server.FrameBuilder;
 import io.stowage.server.RawTlsClient;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.config.Key;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;

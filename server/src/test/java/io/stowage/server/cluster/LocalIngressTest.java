@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aeron.CommonContext;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.exceptions.TimeoutException;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.session.Secrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -2,8 +2,9 @@ package io.stowage.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.config.Key;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;

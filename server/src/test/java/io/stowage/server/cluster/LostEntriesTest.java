@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.server.cluster.log.LogRecovery;
 import io.stowage.server.cluster.log.LogState;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.stowage.server.cluster;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.codecs.Role;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;

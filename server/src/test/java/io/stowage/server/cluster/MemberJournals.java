@@ -3,8 +3,8 @@ package io.stowage.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.server.ServerSummary;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.host.ServerSummary;
 import io.stowage.server.journal.JournalReader;
 import io.stowage.server.replay.JournalReplay;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.server.ServerSummary;
+import io.stowage.server.host.ServerSummary;
 import io.stowage.server.session.Secrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;

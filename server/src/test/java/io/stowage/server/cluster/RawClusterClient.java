@@ -18,7 +18,7 @@ import io.stowage.codecs.StateHashReplyDecoder;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.SessionProof;
 import io.stowage.server.FrameBuilder;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;

@@ -7,11 +7,12 @@ import io.aeron.cluster.ClusterControl;
 import io.netty.channel.Channel;
 import io.stowage.client.TlsFiles;
 import io.stowage.faults.Authority;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
-import io.stowage.server.door.HttpsSide;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.tls.Caller;
+import io.stowage.server.tls.HttpsSide;
+import io.stowage.server.tls.ListenerHost;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class ServingChecksTest {
     private Path directory;
 
     private final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
-    private final Map<Integer, DoorHost> listeners = new ConcurrentHashMap<>();
+    private final Map<Integer, ListenerHost> listeners = new ConcurrentHashMap<>();
 
     @Test
     void shouldHandOverIfTheListenerOrTheLogStalls() throws IOException {
@@ -58,7 +59,7 @@ class ServingChecksTest {
             final ClusterMember first = cluster.awaitLeader();
 
             // A client that abandons its session is no fault of the leader's.
-            final DoorHost listener = Objects.requireNonNull(listeners.get(first.memberId()));
+            final ListenerHost listener = Objects.requireNonNull(listeners.get(first.memberId()));
             listener.awaitsEngine(true);
             cluster.await(() -> !listener.awaitsEngine(), "the probe opens no session");
 

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.session.Secrets;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.stowage.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.engine.Limits;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.ServerException;
-import io.stowage.server.StandaloneServer;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.config.IdleStrategyKind;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

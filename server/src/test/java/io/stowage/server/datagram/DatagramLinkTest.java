@@ -2,7 +2,7 @@ package io.stowage.server.datagram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,6 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
-import io.stowage.server.CrowdedDriver;
 import io.stowage.server.lifecycle.Wakeups;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -10,7 +10,6 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.Header;
 import io.aeron.protocol.HeaderFlyweight;
-import io.stowage.server.CrowdedDriver;
 import io.stowage.server.aeron.GuardedMember;
 import io.stowage.server.cluster.join.CheckedConsensusFilter;
 import io.stowage.server.cluster.join.CheckedConsensusFilter.Outcome;

@@ -1,7 +1,7 @@
 package io.stowage.server.encryption;
 
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.EncryptionMode;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.session.Secrets;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,7 +3,6 @@ package io.stowage.server.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.SmallDisk;
-import io.stowage.server.StandaloneServer;
 import io.stowage.server.TestServers;
 import io.stowage.server.history.TestLog.State;
 import io.stowage.server.journal.JournalStat;
@@ -12,6 +11,7 @@ import io.stowage.server.snapshot.Retention;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotSettings;
 import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package io.stowage.server.history;
 
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
+import io.stowage.engine.command.ReplySink;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
 import io.stowage.server.journal.JournalDirectoryLock;
-import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.snapshot.EarlierJournals;
 import io.stowage.server.snapshot.SnapshotFile;
 import io.stowage.server.snapshot.SnapshotStore;

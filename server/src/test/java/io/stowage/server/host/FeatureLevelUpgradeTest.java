@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.UnknownLevelException;
-import io.stowage.server.UpgradePolicy;
+import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.MarkFile;
 import java.nio.file.Path;

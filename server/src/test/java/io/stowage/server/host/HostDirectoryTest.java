@@ -3,9 +3,9 @@ package io.stowage.server.host;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.server.ServerException;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.lifecycle.ResourceStack;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.stowage.server.journal;
 
 import io.stowage.faults.Subprocess;
+import io.stowage.server.config.SyncLevel;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,5 +1,6 @@
 package io.stowage.server.journal;
 
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

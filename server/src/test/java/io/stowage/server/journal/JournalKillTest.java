@@ -2,6 +2,7 @@ package io.stowage.server.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.server.config.SyncLevel;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.faults.Subprocess;
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

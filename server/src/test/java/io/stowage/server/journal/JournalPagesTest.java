@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.stowage.faults.Subprocess;
 import io.stowage.probe.MemoryPages;
 import io.stowage.probe.Reading;
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.file.Files;

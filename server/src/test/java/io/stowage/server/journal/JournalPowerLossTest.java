@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.stowage.faults.LoopFileSystem;
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;

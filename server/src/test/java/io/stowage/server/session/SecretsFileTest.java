@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

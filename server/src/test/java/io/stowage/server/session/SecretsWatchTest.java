@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.Role;
 import io.stowage.faults.Subprocess;
-import io.stowage.server.StandaloneServer;
 import io.stowage.server.TestServers;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

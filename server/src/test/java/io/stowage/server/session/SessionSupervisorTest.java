@@ -9,7 +9,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.SessionProof;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalFailedException;
 import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.journal.JournalStat;
-import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.stowage.server.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.journal.JournalFailedException;

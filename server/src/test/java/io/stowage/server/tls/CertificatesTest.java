@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.Authority;
 import io.stowage.faults.Subprocess;
-import io.stowage.server.StandaloneServer;
 import io.stowage.server.TestServers;
 import io.stowage.server.config.Key;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.stowage.codecs.CredentialKind;
 import io.stowage.codecs.Role;
-import io.stowage.server.door.Caller;
 import io.stowage.server.session.AccessControl;
 import io.stowage.server.session.AuthenticatedClient;
 import io.stowage.server.session.ClientIdentity;

@@ -17,13 +17,11 @@ import io.stowage.codecs.wire.Framing;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.FrameBuilder;
 import io.stowage.server.RawTlsClient;
-import io.stowage.server.StandaloneServer;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.relay.ClientRelay;
 import io.stowage.server.session.ClientIdentity;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.SessionContext;
+import io.stowage.server.standalone.StandaloneServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -44,7 +42,7 @@ class FrameConnectionTest {
     private static final UUID CLUSTER = new UUID(1, 2);
 
     private final FrameServer frameServer = new FrameServer(
-            new DoorHost(
+            new ListenerHost(
                     new StandaloneServer.Context(),
                     CLUSTER,
                     Protocol.IPC_CHANNEL,
@@ -182,7 +180,7 @@ class FrameConnectionTest {
     /**
      * Always reports being the leader, but only since {@code electedNs}, to simulate a re-election between two polls.
      */
-    private final class ReelectedLeader implements DoorHost.Leadership {
+    private final class ReelectedLeader implements ListenerHost.Leadership {
         @Override
         public boolean isLeading() {
             return true;
@@ -199,7 +197,7 @@ class FrameConnectionTest {
         }
 
         @Override
-        public String doorOf(final int member, final int ownPort) {
+        public String tlsEndpointOf(final int member, final int ownPort) {
             return "";
         }
     }

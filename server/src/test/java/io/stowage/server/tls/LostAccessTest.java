@@ -11,15 +11,13 @@ import io.stowage.codecs.StatusQueryDecoder;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.FrameBuilder;
 import io.stowage.server.RawTlsClient;
-import io.stowage.server.StandaloneServer;
-import io.stowage.server.door.Caller;
-import io.stowage.server.door.DoorHost;
 import io.stowage.server.ingress.RequestWindow;
 import io.stowage.server.session.AccessControl;
 import io.stowage.server.session.ClientIdentity;
 import io.stowage.server.session.ClientScope;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,7 +46,7 @@ class LostAccessTest {
     private final AccessControl access = ctx.sessions().access();
     private final ScriptedService service = new ScriptedService();
     private final FrameServer server = new FrameServer(
-            new DoorHost(ctx, CLUSTER, Protocol.IPC_CHANNEL, new Leader(), null, LangUtil::rethrowUnchecked),
+            new ListenerHost(ctx, CLUSTER, Protocol.IPC_CHANNEL, new Leader(), null, LangUtil::rethrowUnchecked),
             service.link);
     private final FrameBuilder frames = new FrameBuilder().as(CLUSTER, Role.OPERATOR, 0);
     private final EmbeddedChannel channel = new EmbeddedChannel() {
@@ -206,7 +204,7 @@ class LostAccessTest {
         } while (service.poll());
     }
 
-    private static final class Leader implements DoorHost.Leadership {
+    private static final class Leader implements ListenerHost.Leadership {
         @Override
         public boolean isLeading() {
             return true;
@@ -218,7 +216,7 @@ class LostAccessTest {
         }
 
         @Override
-        public String doorOf(final int member, final int ownPort) {
+        public String tlsEndpointOf(final int member, final int ownPort) {
             return "";
         }
     }

@@ -1,13 +1,12 @@
 package io.stowage.server.tls;
 
 import io.stowage.codecs.wire.Protocol;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.faults.Authority;
-import io.stowage.server.StandaloneServer;
 import io.stowage.server.config.Key;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
-import io.stowage.server.door.DoorHost;
+import io.stowage.server.standalone.StandaloneServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Objects;
@@ -19,7 +18,7 @@ import java.util.function.Consumer;
 import org.agrona.LangUtil;
 
 /** A real TLS listener whose leadership the test decides. It opens sessions, but has no engine. */
-final class ScriptedMember implements DoorHost.Leadership, DatagramHost, AutoCloseable {
+final class ScriptedMember implements ListenerHost.Leadership, DatagramHost, AutoCloseable {
     /** Holding this lock stops the listener's thread. */
     final ReentrantLock freeze = new ReentrantLock();
 
@@ -56,12 +55,12 @@ final class ScriptedMember implements DoorHost.Leadership, DatagramHost, AutoClo
         settings.accept(ctx);
         listener = TlsListener.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new DoorHost(
+                new ListenerHost(
                         ctx,
                         new UUID(1, 2),
                         Protocol.IPC_CHANNEL,
                         this,
-                        new DoorHost.ChunkWay(link, this),
+                        new ListenerHost.ChunkWay(link, this),
                         LangUtil::rethrowUnchecked),
                 service.link);
     }
@@ -88,7 +87,7 @@ final class ScriptedMember implements DoorHost.Leadership, DatagramHost, AutoClo
     }
 
     @Override
-    public String doorOf(final int member, final int ownPort) {
+    public String tlsEndpointOf(final int member, final int ownPort) {
         refusals.incrementAndGet();
         return "";
     }

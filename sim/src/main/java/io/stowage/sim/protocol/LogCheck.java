@@ -3,7 +3,7 @@ package io.stowage.sim.protocol;
 import io.stowage.codecs.ClusterStartDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Priority;
-import io.stowage.engine.InvariantViolation;
+import io.stowage.engine.table.InvariantViolation;
 import io.stowage.scenario.log.LogEntry;
 import io.stowage.scenario.log.Renumbering;
 import io.stowage.sim.simulation.EngineView;

@@ -1,6 +1,6 @@
 package io.stowage.sim.shrink;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.ScenarioWriter;

@@ -1,6 +1,6 @@
 package io.stowage.sim.simulation;
 
-import io.stowage.engine.InvariantViolation;
+import io.stowage.engine.table.InvariantViolation;
 import java.util.List;
 import java.util.function.IntSupplier;
 

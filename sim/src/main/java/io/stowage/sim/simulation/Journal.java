@@ -1,9 +1,9 @@
 package io.stowage.sim.simulation;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.scenario.log.LogEntry;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ReportSpaceEndEncoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.ReportSpaceRowsEncoder;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Injects faults into the fragments of space reports: loss, duplication and corrupted values. */

@@ -3,8 +3,8 @@ package io.stowage.sim.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.ScenarioWriter;
@@ -110,7 +110,7 @@ class SimulationAsScenarioTest {
 
     private static Engine replay(final List<LogEntry> log) {
         final Engine engine = new Engine(Limits.small(), FeatureLevel.NEWEST);
-        log.forEach(entry -> entry.applyTo(engine, io.stowage.engine.ReplySink.NONE));
+        log.forEach(entry -> entry.applyTo(engine, io.stowage.engine.command.ReplySink.NONE));
         return engine;
     }
 }

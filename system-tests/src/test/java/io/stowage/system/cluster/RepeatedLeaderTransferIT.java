@@ -6,7 +6,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
 import io.stowage.codecs.Role;
 import io.stowage.faults.Subprocess;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;

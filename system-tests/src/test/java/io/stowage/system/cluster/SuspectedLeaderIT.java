@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.stowage.faults.Subprocess;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.MemberNet;
 import io.stowage.system.fixture.Program;

@@ -3,7 +3,7 @@ package io.stowage.system.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.tools.Stowage;
 import io.stowage.tools.cli.Terminal;

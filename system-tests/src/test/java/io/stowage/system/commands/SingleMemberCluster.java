@@ -1,10 +1,10 @@
 package io.stowage.system.commands;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.faults.FreePorts;
-import io.stowage.server.IdleStrategyKind;
 import io.stowage.server.cluster.ClusterMember;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.tools.Cli;
 import java.nio.file.Path;
 import java.util.UUID;

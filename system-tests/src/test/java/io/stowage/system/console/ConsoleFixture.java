@@ -10,7 +10,7 @@ import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.Json;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.ServerTarget;
-import io.stowage.server.StandaloneServer;
+import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.Cli;
 import io.stowage.tools.settings.ServerSettings;
 import java.nio.file.Path;

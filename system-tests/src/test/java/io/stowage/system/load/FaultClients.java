@@ -10,7 +10,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;

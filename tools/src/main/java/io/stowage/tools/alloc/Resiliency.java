@@ -1,6 +1,6 @@
 package io.stowage.tools.alloc;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.stowage.tools.certificates;
 
 import io.stowage.common.config.Settings;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.session.Secrets;
 import io.stowage.tools.settings.DataDirectory;
 import io.stowage.tools.settings.MachineSecrets;

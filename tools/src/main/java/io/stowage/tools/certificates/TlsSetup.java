@@ -3,12 +3,12 @@ package io.stowage.tools.certificates;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.HostLiterals;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.session.ClientIdentity;
-import io.stowage.server.session.ResponseChannel;
 import io.stowage.server.session.Secrets;
+import io.stowage.server.tls.TlsEndpoint;
 import io.stowage.tools.settings.MachineSecrets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -110,7 +110,7 @@ public final class TlsSetup {
         final Map<Key, String> values = new EnumMap<>(Key.class);
         values.put(
                 Key.TLS_ENDPOINT,
-                new HostPort(ResponseChannel.isLoopback(endpoint.host()) ? endpoint.host() : "0.0.0.0", endpoint.port())
+                new HostPort(HostLiterals.isLoopback(endpoint.host()) ? endpoint.host() : "0.0.0.0", endpoint.port())
                         .toString());
         values.put(Key.CLIENT_CONNECT, connect(endpoints));
         if (isOwn) {

@@ -1,6 +1,6 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.tools.cli.Invocation;
 import java.nio.file.Path;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Outcome;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.connect.ClientCommand;
 import io.stowage.tools.connect.OptionConverters;

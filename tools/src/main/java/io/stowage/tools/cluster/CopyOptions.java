@@ -2,11 +2,11 @@ package io.stowage.tools.cluster;
 
 import io.stowage.common.config.Settings;
 import io.stowage.common.journal.JournalDirectory;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogCopySource;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.config.EncryptionMode;
 import io.stowage.server.config.Key;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.encryption.EncryptionWatch;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.session.Secrets;

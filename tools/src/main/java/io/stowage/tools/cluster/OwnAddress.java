@@ -2,7 +2,7 @@ package io.stowage.tools.cluster;
 
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

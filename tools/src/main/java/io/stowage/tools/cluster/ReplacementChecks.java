@@ -2,10 +2,10 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.OwnDriver;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.IdleStrategyKind;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.config.EncryptionMode;
+import io.stowage.server.config.IdleStrategyKind;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.driver.EncryptedEndpoints;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.session.Secrets;

@@ -8,7 +8,7 @@ import io.stowage.common.connect.Target;
 import io.stowage.common.connect.TlsPreload;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.config.Key;
-import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.tls.TlsEndpoint;
 import io.stowage.tools.settings.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;

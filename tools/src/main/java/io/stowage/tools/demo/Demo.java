@@ -4,7 +4,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;

@@ -2,7 +2,7 @@ package io.stowage.tools.init;
 
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.tls.TlsEndpoint;
 import io.stowage.tools.certificates.CertificateAuthority;
 import io.stowage.tools.certificates.Renewal;
 import io.stowage.tools.certificates.TlsSetup;

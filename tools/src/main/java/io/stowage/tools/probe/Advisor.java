@@ -6,7 +6,7 @@ import io.stowage.probe.MemoryReport;
 import io.stowage.probe.NetworkCards;
 import io.stowage.probe.Reading;
 import io.stowage.probe.TuningProbe;
-import io.stowage.server.CrowdedDriver;
+import io.stowage.server.driver.CrowdedDriver;
 import io.stowage.server.driver.SystemLimits;
 import java.util.List;
 

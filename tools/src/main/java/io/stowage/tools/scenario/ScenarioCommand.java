@@ -6,7 +6,7 @@ import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.ToolException;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioException;
 import io.stowage.scenario.ScenarioRunner;

@@ -1,6 +1,6 @@
 package io.stowage.tools.serve;
 
-import io.stowage.server.HostFailedException;
+import io.stowage.server.lifecycle.HostFailedException;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Logs;
 import io.stowage.tools.cli.ProcessOutput;

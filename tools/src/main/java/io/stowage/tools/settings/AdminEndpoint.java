@@ -3,8 +3,8 @@ package io.stowage.tools.settings;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.common.config.Settings;
 import io.stowage.server.admin.AdminSettings;
+import io.stowage.server.config.HostLiterals;
 import io.stowage.server.config.Key;
-import io.stowage.server.session.ResponseChannel;
 import io.stowage.tools.cli.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ public final class AdminEndpoint {
         if (bound.matches("0\\.0\\.0\\.0|[0:]*:[0:]*")) {
             return HostPort.bracketed(bound);
         }
-        return ResponseChannel.isLoopback(bound) && !ResponseChannel.isLoopback(host) ? "localhost" : host;
+        return HostLiterals.isLoopback(bound) && !HostLiterals.isLoopback(host) ? "localhost" : host;
     }
 
     /**

@@ -8,7 +8,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.StandaloneServer;
+import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.agent.AgentOptions;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.common.config.Settings;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.cluster.ClusterMember;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.tools.Cli;
 import io.stowage.tools.settings.ServerSettings;

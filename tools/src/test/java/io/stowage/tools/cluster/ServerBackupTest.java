@@ -3,9 +3,9 @@ package io.stowage.tools.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.config.Settings;
-import io.stowage.engine.Limits;
-import io.stowage.server.StandaloneServer;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.snapshot.SnapshotStore;
+import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.Cli;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.settings.ServerSettings;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.TickEncoder;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
-import io.stowage.server.journal.SyncLevel;
 import io.stowage.tools.cli.Progress;
 import io.stowage.tools.cli.Terminal;
 import java.io.PrintWriter;

@@ -3,8 +3,8 @@ package io.stowage.tools.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.config.Settings;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.config.Key;
+import io.stowage.server.config.MemberEndpoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

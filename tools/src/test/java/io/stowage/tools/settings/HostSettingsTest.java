@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.common.config.Settings;
-import io.stowage.server.ServerException;
-import io.stowage.server.StandaloneServer;
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.ElectionContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
+import io.stowage.server.cluster.config.ElectionContext;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.config.SyncLevel;
+import io.stowage.server.lifecycle.ServerException;
+import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.common.config.Settings;
 import io.stowage.common.text.ToolException;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.server.config.Key;
 import java.io.IOException;
 import java.nio.file.Files;

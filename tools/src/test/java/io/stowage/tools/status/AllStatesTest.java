@@ -14,7 +14,7 @@ import io.stowage.codecs.Role;
 import io.stowage.common.status.HealthText;
 import io.stowage.common.status.Recovery;
 import io.stowage.common.text.OutputStyle;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.server.health.Diagnosis;

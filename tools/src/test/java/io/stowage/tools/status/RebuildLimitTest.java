@@ -6,7 +6,7 @@ import io.stowage.client.blocking.RebuildLimitRow;
 import io.stowage.codecs.RebuildLimit;
 import io.stowage.common.status.Recovery;
 import io.stowage.common.text.Json;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.health.Observation;
 import io.stowage.tools.Cli;
 import io.stowage.tools.status.AllStatesTest.Site;

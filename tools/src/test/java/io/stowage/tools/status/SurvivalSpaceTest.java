@@ -14,7 +14,7 @@ import io.stowage.common.status.NewRefusals;
 import io.stowage.common.status.StatusPage;
 import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Text;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.Fleet;

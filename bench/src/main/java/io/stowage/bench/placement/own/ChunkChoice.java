@@ -1,11 +1,11 @@
 package io.stowage.bench.placement.own;
 
-import io.stowage.engine.Limits;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.PlacedSegments;
 import io.stowage.engine.legacy.LegacyHeadroom;
 import io.stowage.engine.placement.Placement;
 import io.stowage.engine.placement.PlacementRequest;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.Tables;
 

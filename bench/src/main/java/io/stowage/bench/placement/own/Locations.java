@@ -3,7 +3,7 @@ package io.stowage.bench.placement.own;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.Role;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import org.agrona.DirectBuffer;
 
 /** Decodes the chunk ids of a reservation reply without allocating. They are valid until the next reply. */

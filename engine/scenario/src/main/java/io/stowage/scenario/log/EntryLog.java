@@ -1,10 +1,10 @@
 package io.stowage.scenario.log;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;

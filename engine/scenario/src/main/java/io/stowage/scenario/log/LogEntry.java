@@ -1,7 +1,7 @@
 package io.stowage.scenario.log;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import org.agrona.DirectBuffer;
 
 /**

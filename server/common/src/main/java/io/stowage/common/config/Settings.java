@@ -6,7 +6,7 @@ import io.stowage.common.text.Quantity;
 import io.stowage.common.text.ToolException;
 import io.stowage.common.text.UserInput;
 import io.stowage.scenario.NearestName;
-import io.stowage.server.cluster.ElectionContext;
+import io.stowage.server.cluster.config.ElectionContext;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.stowage.common.connect;
 
 import io.stowage.codecs.Role;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.server.session.SessionContext;

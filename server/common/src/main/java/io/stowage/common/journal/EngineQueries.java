@@ -6,7 +6,7 @@ import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,7 +1,7 @@
 package io.stowage.common.journal;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.explain.Explanation;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -2,7 +2,7 @@ package io.stowage.common.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.LoggedLimits;
 import io.stowage.scenario.EngineTarget;
 import io.stowage.scenario.ScenarioRunner;

@@ -2,7 +2,7 @@ package io.stowage.planner.inventory;
 
 import io.stowage.common.text.Text;
 import io.stowage.common.text.UserInput;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package io.stowage.planner.inventory;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

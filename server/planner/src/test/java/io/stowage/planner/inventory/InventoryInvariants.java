@@ -2,7 +2,7 @@ package io.stowage.planner.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

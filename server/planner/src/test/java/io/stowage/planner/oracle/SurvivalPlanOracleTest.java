@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.stowage.codecs.SurvivalRule;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.planner.InventoryLoader;
 import io.stowage.planner.InventorySummary;
 import io.stowage.planner.Sandbox;

@@ -8,7 +8,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Troubles;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.host.AuthenticationMonitor;

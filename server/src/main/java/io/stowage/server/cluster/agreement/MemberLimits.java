@@ -1,17 +1,14 @@
 package io.stowage.server.cluster.agreement;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.LoggedLimits;
-import io.stowage.server.ServerException;
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.config.HostConfig;
-import io.stowage.server.config.Key;
+import io.stowage.server.cluster.config.ClusterMemberContext;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 import org.slf4j.LoggerFactory;
 
@@ -43,17 +40,6 @@ public final class MemberLimits {
         inEffect = initial;
     }
 
-    /** Raises configured limits that are below those of the data directory, because the log may need the rows. */
-    public static void keepRecorded(final ClusterMemberContext ctx) {
-        final Limits recorded = LimitsFile.read(ctx.directory());
-        final String higher = recorded == null ? "" : difference(recorded.max(ctx.limits()), ctx.limits());
-        if (recorded != null && !higher.isEmpty()) {
-            LoggerFactory.getLogger(MemberLimits.class)
-                    .warn("a cluster's limits cannot be lowered, so this member keeps {}", higher);
-            ctx.limits(recorded.max(ctx.limits()));
-        }
-    }
-
     public LoggedLimits inEffect() {
         return inEffect;
     }
@@ -67,7 +53,7 @@ public final class MemberLimits {
     public void refresh() {
         final LoggedLimits logged = engine.loggedLimits();
         inEffect = logged == null ? inEffect : logged;
-        final String tooLow = difference(inEffect.tables().max(ctx.limits()), ctx.limits());
+        final String tooLow = LimitsFile.difference(inEffect.tables().max(ctx.limits()), ctx.limits());
         if (!tooLow.isEmpty()) {
             store.recordInitialLimits(initial.tables());
             LimitsFile.write(ctx.directory(), inEffect.tables().max(ctx.limits()));
@@ -82,8 +68,9 @@ public final class MemberLimits {
         if (engine.loggedLimits() == null && !proposed.tables().equals(initial.tables())) {
             store.recordInitialLimits(proposed.tables());
             LimitsFile.write(ctx.directory(), proposed.tables());
-            throw new ServerException("the log was written with " + difference(proposed.tables(), initial.tables())
-                    + "; start this member again, and it replays the log with those limits");
+            throw new ServerException(
+                    "the log was written with " + LimitsFile.difference(proposed.tables(), initial.tables())
+                            + "; start this member again, and it replays the log with those limits");
         }
 
         return proposed.withTables(proposed.tables().max(inEffect.tables()));
@@ -127,14 +114,5 @@ public final class MemberLimits {
             IoUtil.deleteIfExists(LimitsFile.of(ctx.directory()).toFile());
         }
         return new ServerException("this member's settings differ from the majority's: copy " + sharedSettings());
-    }
-
-    private static String difference(final Limits limits, final Limits other) {
-        final HostConfig values = new HostConfig().limits(limits);
-        return Key.ofSection("limits").stream()
-                .filter(key ->
-                        values.number(key) != new HostConfig().limits(other).number(key))
-                .map(key -> key.path() + " = " + values.number(key))
-                .collect(Collectors.joining(", "));
     }
 }

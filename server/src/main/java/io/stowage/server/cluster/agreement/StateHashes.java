@@ -6,14 +6,14 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.FirstBlock;
 import io.stowage.engine.Engine;
-import io.stowage.engine.SlicedStateHash;
+import io.stowage.engine.snapshot.SlicedStateHash;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
-import io.stowage.server.ServerException;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.host.HostDirectory;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.session.Secrets;
 import org.agrona.DirectBuffer;
 

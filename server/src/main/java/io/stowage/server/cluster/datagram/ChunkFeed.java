@@ -3,7 +3,7 @@ package io.stowage.server.cluster.datagram;
 import io.aeron.Aeron;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.FeatureLevel;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSessions;

@@ -1,8 +1,8 @@
 package io.stowage.server.cluster.datagram;
 
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.session.EngineSessionIds;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.datagram.DatagramListener;

@@ -1,9 +1,9 @@
 package io.stowage.server.cluster.join;
 
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.session.MemberCredentials;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

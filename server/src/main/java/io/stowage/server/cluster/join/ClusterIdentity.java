@@ -2,8 +2,8 @@ package io.stowage.server.cluster.join;
 
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.server.ServerException;
 import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.stowage.server.cluster.join;
 
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.session.InitialRules;

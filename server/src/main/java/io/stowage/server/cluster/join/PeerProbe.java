@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.join;
 
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.MemberNameResolver;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.encryption.EnvelopeLayout;
 import io.stowage.server.encryption.Initiator;
 import io.stowage.server.encryption.MemberEncryption;

@@ -1,8 +1,6 @@
 package io.stowage.server.cluster.join;
 
 import io.stowage.codecs.wire.DurableFiles;
-import io.stowage.server.ServerException;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.log.LogCopy;
 import io.stowage.server.cluster.log.LogCopySource;
 import io.stowage.server.cluster.log.LogFiles;
@@ -12,7 +10,9 @@ import io.stowage.server.cluster.log.TermHistory;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberListFile;
 import io.stowage.server.cluster.members.MemberNameResolver;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.encryption.MemberEncryption;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import io.aeron.Aeron;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
-import io.stowage.server.ServerException;
 import io.stowage.server.lifecycle.ResourceStack;
+import io.stowage.server.lifecycle.ServerException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.stowage.server.cluster.lifecycle;
 
-import io.stowage.server.ServerException;
 import io.stowage.server.cluster.join.ClusterIdentity;
 import io.stowage.server.cluster.join.JoinRules;
 import io.stowage.server.cluster.join.PeerState;
 import io.stowage.server.cluster.join.PeerView;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.StorageStatus;
 import java.util.HashMap;
 import java.util.Map;

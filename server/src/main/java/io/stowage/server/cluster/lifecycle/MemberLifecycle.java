@@ -1,12 +1,12 @@
 package io.stowage.server.cluster.lifecycle;
 
 import io.aeron.cluster.ElectionState;
-import io.stowage.server.ServerException;
 import io.stowage.server.cluster.join.JoinRules;
 import io.stowage.server.cluster.leadership.LeadershipTransfer;
 import io.stowage.server.cluster.log.LogFillsDiskException;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.StorageStatus;
 import java.util.Objects;
 import java.util.Optional;

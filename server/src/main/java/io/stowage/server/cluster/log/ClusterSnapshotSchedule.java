@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.log;
 
 import io.stowage.codecs.wire.MemberStatus;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.config.Key;
 import io.stowage.server.host.Host;
 import io.stowage.server.lifecycle.PeriodicTask;

@@ -3,7 +3,7 @@ package io.stowage.server.cluster.log;
 import io.aeron.cluster.ClusterTool;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.log;
 
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.members.MemberNameResolver;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.session.Secrets;
 import java.util.List;

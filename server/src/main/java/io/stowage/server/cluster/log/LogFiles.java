@@ -10,7 +10,7 @@ import io.stowage.server.aeron.ArchiveCatalog;
 import io.stowage.server.aeron.IndexChecksums;
 import io.stowage.server.aeron.Recording;
 import io.stowage.server.cluster.log.LogState.Condition;
-import io.stowage.server.journal.SyncLevel;
+import io.stowage.server.config.SyncLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.stowage.server.cluster.log;
 
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.Serial;
 
 /**

@@ -2,12 +2,12 @@ package io.stowage.server.cluster.log;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
-import io.stowage.server.ServerException;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.host.Host;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.DiskSpace;
 import java.io.File;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.stowage.server.cluster.log;
 
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

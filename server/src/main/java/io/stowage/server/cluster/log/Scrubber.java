@@ -1,13 +1,13 @@
 package io.stowage.server.cluster.log;
 
 import io.aeron.Aeron;
-import io.stowage.server.ServerException;
 import io.stowage.server.aeron.IndexChecksums;
 import io.stowage.server.host.Host;
 import io.stowage.server.journal.JournalException;
 import io.stowage.server.journal.JournalRetention;
 import io.stowage.server.journal.JournalVerifier;
 import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.server.snapshot.StorageStatus;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.stowage.server.cluster.members;
 
 import io.stowage.client.AddressCache;
 import io.stowage.codecs.wire.DurableFiles;
-import io.stowage.server.ServerException;
 import io.stowage.server.admin.AdminSettings;
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.door.TlsEndpoint;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.lifecycle.ServerException;
+import io.stowage.server.tls.TlsEndpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -3,7 +3,7 @@ package io.stowage.server.cluster.members;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.TextReader;
-import io.stowage.server.ServerException;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.SetMemberListDecoder;
 import io.stowage.engine.command.CommandShape;
-import io.stowage.server.cluster.MemberEndpoints;
-import io.stowage.server.session.ResponseChannel;
-import java.util.stream.Collectors;
+import io.stowage.server.config.MemberEndpoints;
 import org.agrona.DirectBuffer;
 
 /**
@@ -47,7 +45,7 @@ public final class MemberListRules {
             if (members.indexOf(entry.member()) < 0) {
                 return Reason.UNKNOWN_MEMBER;
             }
-            if (entry.host(0) != 0 && !isMovable(members.member(entry.member()))) {
+            if (entry.host(0) != 0 && !members.isMovable(members.member(entry.member()))) {
                 return Reason.NAME_NOT_MOVABLE;
             }
         }
@@ -68,26 +66,5 @@ public final class MemberListRules {
      */
     public long found() {
         return found;
-    }
-
-    /**
-     * Returns the part of the configuration that validation depends on: the member IDs, and whether each may move. It
-     * must be the same on all members.
-     */
-    public static String signature(final MemberEndpoints members) {
-        return members.members().stream()
-                .map(member -> member.id() + (isMovable(members, member) ? "+" : "-"))
-                .collect(Collectors.joining(","));
-    }
-
-    private boolean isMovable(final MemberEndpoints.Member member) {
-        return isMovable(members, member);
-    }
-
-    private static boolean isMovable(final MemberEndpoints members, final MemberEndpoints.Member member) {
-        return !ResponseChannel.isAddress(member.host())
-                && members.members().stream()
-                        .noneMatch(other ->
-                                other.id() != member.id() && other.host().equalsIgnoreCase(member.host()));
     }
 }

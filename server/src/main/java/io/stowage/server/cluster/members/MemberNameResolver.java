@@ -2,7 +2,7 @@ package io.stowage.server.cluster.members;
 
 import io.aeron.driver.NameResolverAgent;
 import io.stowage.client.AddressCache;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;

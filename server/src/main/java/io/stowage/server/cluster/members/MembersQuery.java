@@ -13,7 +13,7 @@ import io.aeron.cluster.service.ConsensusModuleProxy;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.stowage.codecs.wire.DriverTime;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

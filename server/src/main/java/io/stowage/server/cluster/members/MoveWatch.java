@@ -1,8 +1,8 @@
 package io.stowage.server.cluster.members;
 
-import io.stowage.server.ServerException;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

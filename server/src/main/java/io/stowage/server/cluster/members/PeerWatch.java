@@ -4,7 +4,7 @@ import io.aeron.AeronCounters;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.driver.status.StreamCounter;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.util.HashMap;
 import java.util.Map;

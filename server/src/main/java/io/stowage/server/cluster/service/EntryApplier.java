@@ -2,8 +2,8 @@ package io.stowage.server.cluster.service;
 
 import io.aeron.cluster.service.Cluster;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.cluster.session.ClusterReplies;

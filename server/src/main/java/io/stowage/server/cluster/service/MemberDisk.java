@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.service;
 
 import io.stowage.engine.Engine;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.host.FullDiskReporter;
 import java.io.File;
 import java.util.concurrent.TimeUnit;

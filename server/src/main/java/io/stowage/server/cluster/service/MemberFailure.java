@@ -1,6 +1,6 @@
 package io.stowage.server.cluster.service;
 
-import io.stowage.server.HostFailedException;
+import io.stowage.server.lifecycle.HostFailedException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.agrona.ErrorHandler;

@@ -7,9 +7,9 @@ import static io.stowage.server.cluster.service.MemberSnapshotLayout.ENGINE_ID;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.stowage.engine.Engine;
-import io.stowage.server.ServerException;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.relay.RelayedClient;
 import io.stowage.server.snapshot.SnapshotIntake;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import io.aeron.FragmentAssembler;
 import io.aeron.Image;
 import io.aeron.Publication;
 import io.stowage.engine.Engine;
-import io.stowage.server.ServerException;
 import io.stowage.server.cluster.session.ClusterSessions;
+import io.stowage.server.lifecycle.ServerException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 

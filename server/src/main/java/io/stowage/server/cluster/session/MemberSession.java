@@ -13,7 +13,7 @@ import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.LoggedLimits;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.host.CredentialStatus;
 import io.stowage.server.session.Secrets;

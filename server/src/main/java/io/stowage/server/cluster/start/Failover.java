@@ -4,7 +4,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.stowage.server.aeron.ElectionControl;
 import io.stowage.server.aeron.PublicationTimers;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.lifecycle.NominationRank;
 import io.stowage.server.cluster.start.LeaderExitWatch.Leader;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.start;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.nio.file.Files;

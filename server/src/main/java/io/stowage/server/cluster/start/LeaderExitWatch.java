@@ -1,6 +1,6 @@
 package io.stowage.server.cluster.start;
 
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.lifecycle.LeaderSuspicion;
 import io.stowage.server.cluster.lifecycle.LeaderSuspicion.Verdict;

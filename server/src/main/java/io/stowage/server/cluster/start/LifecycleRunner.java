@@ -1,15 +1,15 @@
 package io.stowage.server.cluster.start;
 
-import io.stowage.server.ServerException;
 import io.stowage.server.aeron.CatchUpBackoff;
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.ElectionContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
+import io.stowage.server.cluster.config.ElectionContext;
 import io.stowage.server.cluster.lifecycle.MemberLifecycle;
 import io.stowage.server.cluster.lifecycle.MemberObservation;
 import io.stowage.server.cluster.lifecycle.MemberSettings;
 import io.stowage.server.cluster.lifecycle.MemberState;
 import io.stowage.server.config.Key;
 import io.stowage.server.lifecycle.PeriodicTask;
+import io.stowage.server.lifecycle.ServerException;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 

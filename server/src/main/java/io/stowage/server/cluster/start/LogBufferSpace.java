@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.start;
 
 import io.aeron.logbuffer.LogBufferDescriptor;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import java.io.File;
 import java.util.Optional;
 

@@ -11,16 +11,13 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.engine.Engine;
-import io.stowage.server.HostFailedException;
-import io.stowage.server.ServerException;
 import io.stowage.server.admin.HostStatus;
 import io.stowage.server.aeron.CatchUpBackoff;
 import io.stowage.server.aeron.LeaderPacing;
 import io.stowage.server.aeron.ServiceClient;
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.agreement.MemberLimits;
 import io.stowage.server.cluster.agreement.StateHashPublisher;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.datagram.MemberDatagramListener;
 import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.join.Participant;
@@ -53,7 +50,8 @@ import io.stowage.server.cluster.status.MemberStatuses;
 import io.stowage.server.cluster.status.StateFile;
 import io.stowage.server.cluster.status.StatusExchange;
 import io.stowage.server.config.EncryptionMode;
-import io.stowage.server.door.DoorHost;
+import io.stowage.server.config.MemberEndpoints;
+import io.stowage.server.config.SyncLevel;
 import io.stowage.server.driver.EmbeddedDriver;
 import io.stowage.server.driver.UdpEndpoint;
 import io.stowage.server.encryption.EncryptionWatch;
@@ -62,15 +60,17 @@ import io.stowage.server.host.Host;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.journal.JournalRetention;
-import io.stowage.server.journal.SyncLevel;
 import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.ErrorRelay;
+import io.stowage.server.lifecycle.HostFailedException;
 import io.stowage.server.lifecycle.ResourceStack;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.lifecycle.VitalThreads;
 import io.stowage.server.relay.RelayLink;
 import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.server.snapshot.StorageStatus;
+import io.stowage.server.tls.ListenerHost;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -199,7 +199,9 @@ public final class MemberAssembly implements AutoCloseable {
                     ctx.clusterId(),
                     "cluster:" + ctx.memberId() + '=' + me().ingress(),
                     new MemberLeadership(this, host.keep(PeerWatch.start(ctx, errors))),
-                    datagramListener == null ? null : new DoorHost.ChunkWay(datagramListener.link(), datagramListener),
+                    datagramListener == null
+                            ? null
+                            : new ListenerHost.ChunkWay(datagramListener.link(), datagramListener),
                     relay);
             if (ctx.members().size() >= SMALLEST_FAULT_TOLERANT_SIZE) {
                 exitWatch.start(Objects.requireNonNull(host.tls()).port());

@@ -1,13 +1,13 @@
 package io.stowage.server.cluster.start;
 
-import io.stowage.server.cluster.ClusterMemberContext;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.members.PeerWatch;
 import io.stowage.server.cluster.service.MemberProgress;
-import io.stowage.server.door.DoorHost;
+import io.stowage.server.config.MemberEndpoints;
+import io.stowage.server.tls.ListenerHost;
 
 /** Provides a member's view of the leadership to its TLS listener. */
-record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorHost.Leadership {
+record MemberLeadership(MemberAssembly member, PeerWatch peers) implements ListenerHost.Leadership {
     @Override
     public boolean isLeading() {
         return member.isLeader();
@@ -52,7 +52,7 @@ record MemberLeadership(MemberAssembly member, PeerWatch peers) implements DoorH
      * member's, {@code ownPort}.
      */
     @Override
-    public String doorOf(final int other, final int ownPort) {
+    public String tlsEndpointOf(final int other, final int ownPort) {
         final ClusterMemberContext ctx = member.context();
         if (other == ctx.memberId() || !ctx.members().ids().contains(other)) {
             return "";

@@ -2,7 +2,7 @@ package io.stowage.server.cluster.start;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.join.ClusterIdentity;
 import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.join.JoinRules;

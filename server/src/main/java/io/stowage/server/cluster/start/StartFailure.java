@@ -1,9 +1,9 @@
 package io.stowage.server.cluster.start;
 
 import io.aeron.exceptions.AeronException;
-import io.stowage.server.ServerException;
 import io.stowage.server.cluster.members.MemberAddresses;
 import io.stowage.server.driver.UdpEndpoint;
+import io.stowage.server.lifecycle.ServerException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

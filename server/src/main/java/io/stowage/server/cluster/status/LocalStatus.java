@@ -5,7 +5,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.MemberStatus;
-import io.stowage.server.IdleStrategyKind;
+import io.stowage.server.config.IdleStrategyKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -2,8 +2,8 @@ package io.stowage.server.cluster.datagram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.engine.Limits;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.engine.state.Limits;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 

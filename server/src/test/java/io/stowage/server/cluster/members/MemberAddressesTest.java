@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.AddressCache;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

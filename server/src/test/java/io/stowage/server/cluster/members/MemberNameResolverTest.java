@@ -3,8 +3,8 @@ package io.stowage.server.cluster.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.server.ServerException;
-import io.stowage.server.cluster.MemberEndpoints;
+import io.stowage.server.config.MemberEndpoints;
+import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

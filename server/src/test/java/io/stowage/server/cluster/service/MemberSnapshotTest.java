@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.Role;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.engine.ReplySink;
 import io.stowage.engine.command.LogPosition;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.FrameBuilder;
-import io.stowage.server.ServerException;
 import io.stowage.server.cluster.TestCluster;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.host.HostEntryFrames;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.SnapshotException;
 import io.stowage.server.snapshot.SnapshotStore;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.SessionPrincipalEncoder;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
-import io.stowage.server.cluster.ClusterMemberContext;
+import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.session.ClientOrigin;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -2,7 +2,6 @@ package io.stowage.server.cluster.simulation;
 
 import io.aeron.cluster.ElectionState;
 import io.stowage.codecs.wire.MemberStatus;
-import io.stowage.server.ServerException;
 import io.stowage.server.cluster.join.ClusterIdentity;
 import io.stowage.server.cluster.join.PeerState;
 import io.stowage.server.cluster.join.PeerState.Activity;
@@ -15,6 +14,7 @@ import io.stowage.server.cluster.lifecycle.MemberSettings;
 import io.stowage.server.cluster.lifecycle.MemberState;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.log.RetentionRule;
+import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.StorageStatus;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.stowage.server.cluster.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.FreePorts;
-import io.stowage.server.cluster.MemberEndpoints;
 import io.stowage.server.cluster.join.ClusterIdentity;
 import io.stowage.server.cluster.join.LivenessProbe;
 import io.stowage.server.cluster.join.PeerState;
@@ -11,6 +10,7 @@ import io.stowage.server.cluster.lifecycle.LeaderSuspicion;
 import io.stowage.server.cluster.lifecycle.LeaderSuspicion.Verdict;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.config.EncryptionMode;
+import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;

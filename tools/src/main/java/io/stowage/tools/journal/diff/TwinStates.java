@@ -2,8 +2,8 @@ package io.stowage.tools.journal.diff;
 
 import io.stowage.common.journal.JournalEntry;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
+import io.stowage.engine.state.Limits;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

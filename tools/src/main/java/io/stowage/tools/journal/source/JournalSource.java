@@ -2,7 +2,7 @@ package io.stowage.tools.journal.source;
 
 import io.stowage.common.config.Settings;
 import io.stowage.common.journal.JournalDirectory;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.history.JournalHistory;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.tools.cli.Invocation;

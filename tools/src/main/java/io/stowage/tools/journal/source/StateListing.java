@@ -17,7 +17,7 @@ import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.common.journal.CommandSchema;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

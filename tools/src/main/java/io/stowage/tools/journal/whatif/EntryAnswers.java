@@ -4,7 +4,7 @@ import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

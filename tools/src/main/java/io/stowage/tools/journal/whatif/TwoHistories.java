@@ -16,7 +16,7 @@ import io.stowage.common.journal.JournalEntry;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.Engine;
-import io.stowage.engine.ReplySink;
+import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.Setting;
 import io.stowage.tools.journal.source.StateListing;
 import io.stowage.tools.journal.whatif.EntryAnswers.Answer;

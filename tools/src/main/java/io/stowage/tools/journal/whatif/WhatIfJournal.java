@@ -7,7 +7,7 @@ import io.stowage.common.text.Json;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Text;
 import io.stowage.engine.Engine;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.server.history.PointInLog;
 import io.stowage.server.history.Replay;
 import io.stowage.server.journal.JournalStat;

@@ -1,7 +1,7 @@
 package io.stowage.tools.journal.whatif;
 
 import io.stowage.common.config.Settings;
-import io.stowage.engine.Limits;
+import io.stowage.engine.state.Limits;
 import io.stowage.tools.journal.source.JournalSource;
 import io.stowage.tools.settings.ServerSettings;
 import java.util.ArrayList;

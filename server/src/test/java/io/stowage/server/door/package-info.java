@@ -1,5 +1,0 @@
-/** Tests of the TLS listener. */
-@NullMarked
-package io.stowage.server.door;
-
-import org.jspecify.annotations.NullMarked;
