@@ -71,13 +71,14 @@ class FeatureLevelTest {
 
     /**
      * Replays logs recorded by the simulators of released versions. Those of 0.2 have many refusals for rebuild
-     * headroom, those of 0.3 have moves, and later ones have spread reports, stop checks and tiers. Each gzipped file
-     * holds the final state hash, followed by each entry's position, time, session, length and frame.
+     * headroom, those of 0.3 have moves, and later ones have spread reports, stop checks and tiers. Those of 0.8
+     * add pool overrides and limits on copies. Each gzipped file holds the final state hash, followed by each entry's
+     * position, time, session, length and frame.
      */
     @ParameterizedTest
     @CsvSource({
         "2, 19", "2, 34", "2, 44", "3, 1", "3, 2", "3, 3", "4, 1", "4, 2", "4, 3", "5, 1", "5, 2", "5, 3", "6, 1",
-        "6, 2", "6, 3", "7, 1", "7, 2", "7, 3"
+        "6, 2", "6, 3", "7, 1", "7, 2", "7, 3", "8, 1", "8, 2", "8, 4"
     })
     void shouldDecideAsAReleasedVersionAtItsLevel(final int level, final int seed) throws IOException {
         // given
