@@ -22,6 +22,7 @@ import io.stowage.codecs.SetMemberListEncoder;
 import io.stowage.codecs.StateHashQueryEncoder;
 import io.stowage.codecs.StatusQueryEncoder;
 import io.stowage.codecs.StopMode;
+import io.stowage.codecs.TroublesQueryEncoder;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.UUID;
 import org.agrona.ExpandableArrayBuffer;
@@ -34,6 +35,7 @@ public final class FrameBuilder {
     private Role role = Role.OPERATOR;
     private int sender;
     private long correlationId;
+    private int schemaVersion = MessageHeaderEncoder.SCHEMA_VERSION;
 
     /** Creates a builder with the operator role, sender 0 and no cluster ID. */
     public FrameBuilder() {}
@@ -42,6 +44,18 @@ public final class FrameBuilder {
         cluster = newCluster;
         role = newRole;
         sender = newSender;
+        return this;
+    }
+
+    /** Labels later frames as those of another release. Their fields stay those of this one. */
+    public FrameBuilder schemaVersion(final int value) {
+        schemaVersion = value;
+        return this;
+    }
+
+    /** Gives the next frame the correlation ID of the last one. */
+    public FrameBuilder repeatingCorrelationId() {
+        correlationId--;
         return this;
     }
 
@@ -181,6 +195,13 @@ public final class FrameBuilder {
         return frame(buffer, message.encodedLength());
     }
 
+    public UnsafeBuffer troublesQuery() {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final TroublesQueryEncoder message = new TroublesQueryEncoder().wrapAndApplyHeader(buffer, 0, header);
+        fill(message.header());
+        return frame(buffer, message.encodedLength());
+    }
+
     public UnsafeBuffer stateHashQuery() {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final StateHashQueryEncoder message = new StateHashQueryEncoder().wrapAndApplyHeader(buffer, 0, header);
@@ -213,7 +234,8 @@ public final class FrameBuilder {
                 .role(role);
     }
 
-    private static UnsafeBuffer frame(final ExpandableArrayBuffer buffer, final int encodedLength) {
+    private UnsafeBuffer frame(final ExpandableArrayBuffer buffer, final int encodedLength) {
+        header.wrap(buffer, 0).version(schemaVersion);
         final byte[] copy = new byte[MessageHeaderEncoder.ENCODED_LENGTH + encodedLength];
         buffer.getBytes(0, copy);
         return new UnsafeBuffer(copy);

@@ -167,7 +167,7 @@ final class DatagramSessions implements MessageHandler {
         final DatagramSeal seal = new DatagramSeal(true, answer.secret(), nonce, id, claim.sender());
         final AuthenticatedClient client = settings.access()
                 .clients()
-                .add(answer.identity(), Role.CHUNK, from.getAddress().getHostAddress());
+                .add(answer.identity(), Role.CHUNK, from.getAddress().getHostAddress(), claim.schemaVersion());
         final DatagramSession session = new DatagramSession(id, claim.sender(), seal, client, from, nowNs);
         if (refusal != null) {
             final DatagramSession victim = shares.victimFor(client.share(claim.sender()), false);
@@ -292,6 +292,12 @@ final class DatagramSessions implements MessageHandler {
             return;
         }
         DirectBuffer reply = refused.verdict(claim.correlationId(), 0, 0, refusal);
+        if (refusal.reason() == Reason.PROTOCOL_VERSION && !refusal.detail().isEmpty()) {
+            // An outdated client has no text for this refusal. It has proved its address, so the reply may be longer.
+            reply.getBytes(0, out, 0, refused.length());
+            outlet.send(out, refused.length(), to);
+            return;
+        }
         if (refused.length() > inLength) {
             reply = refused.verdict(claim.correlationId(), 0, 0, refusal.withoutDetail());
         }

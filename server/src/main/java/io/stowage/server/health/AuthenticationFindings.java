@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Creates the findings for clients that are refused for their secret, and for servers that have no secrets. */
+/** Creates the findings for clients that are refused for their secret or are outdated, and for servers that have no secrets. */
 final class AuthenticationFindings {
     private AuthenticationFindings() {}
 
@@ -33,14 +33,44 @@ final class AuthenticationFindings {
     private static Concern client(final TroubleRow fault) {
         final Role role = Role.get((short) fault.expected());
         return new Concern(
-                role == Role.NULL_VAL
-                        ? "client"
-                        : role.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                roleOf(fault),
                 // A member's sender ID is its member ID plus one.
                 role == Role.MEMBER ? fault.subject() - 1 : fault.subject(),
-                fault.text().replaceAll("\\p{Cc}", "?"),
+                textOf(fault),
                 (fault.reason() == Reason.CREDENTIALS_NEEDED ? "the server has no secret for it" : "wrong secret")
                         + ", refused " + Figures.count(fault.found(), "time"));
+    }
+
+    static void addOutdatedClients(final List<Finding> findings, final List<TroubleRow> faults) {
+        final List<TroubleRow> clients = faults.stream()
+                .filter(fault -> fault.kind() == TroubleKind.CLIENT_OUTDATED)
+                .sorted(Comparator.comparing(AuthenticationFindings::nameOf))
+                .toList();
+        if (!clients.isEmpty()) {
+            final TroubleRow first = clients.getFirst();
+            findings.add(Finding.of(
+                    HealthCode.CLIENT_OUTDATED,
+                    "feature level 9 waits for the upgrade of " + nameOf(first) + " (version 0." + first.subject() + ')'
+                            + (first.found() == 1 ? "" : " and " + Figures.count(first.found() - 1, "other client")),
+                    clients.stream()
+                            .map(row -> new Concern("client", 0, nameOf(row), "version 0." + row.subject()))
+                            .toList()));
+        }
+    }
+
+    private static String nameOf(final TroubleRow fault) {
+        return (roleOf(fault) + ' ' + textOf(fault)).strip();
+    }
+
+    private static String roleOf(final TroubleRow fault) {
+        final Role role = Role.get((short) fault.expected());
+        return role == Role.NULL_VAL
+                ? "client"
+                : role.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static String textOf(final TroubleRow fault) {
+        return fault.text().replaceAll("\\p{Cc}", "?");
     }
 
     static void addMissingSecrets(final List<Finding> findings, final List<TroubleRow> faults) {

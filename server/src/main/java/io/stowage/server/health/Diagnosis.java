@@ -62,6 +62,7 @@ public record Diagnosis(List<Finding> findings) {
             findings.add(Finding.of(HealthCode.LIMIT_NEAR, limit.text() + state + usage, List.of()));
         }
         AuthenticationFindings.addLockouts(findings, seen.faults());
+        AuthenticationFindings.addOutdatedClients(findings, seen.faults());
         CredentialFindings.add(findings, seen.faults());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);

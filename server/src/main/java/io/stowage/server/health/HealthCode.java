@@ -74,6 +74,11 @@ public enum HealthCode {
             "run 'stowage init --renew-certificates', and copy each client.crt to its machine; a running client loads it when it next connects, at expiry or after a restart",
             Level.WARN),
 
+    CLIENT_OUTDATED(
+            "A client older than 0.8 is connected to the server or leader. The feature level stays below 9, which would refuse it. Up to 16 clients are named.",
+            "install this version on the client's machine, or rebuild its program with this SDK; docs/operating/upgrade.md has the steps",
+            Level.WARN),
+
     CA_EXPIRES(
             "A CA expires within ten days, or has expired: one in `tls.client-ca`, or the one in the data directory's `ca.crt` that issued the server's certificate.",
             "rotate the CA as docs/operating/tls.md describes, and remove the old one from the files",

@@ -39,8 +39,8 @@ public final class AuthenticationMonitor implements AutoCloseable {
      */
     public static final long CERTIFICATE_NOTICE_MS = TimeUnit.DAYS.toMillis(10);
 
-    /** The most clients named in the warning about expiring certificates, so that all faults fit into one reply. */
-    private static final int MAX_EXPIRING_LISTED = 16;
+    /** The most clients named in one warning, so that all faults fit into one reply. */
+    private static final int MAX_CLIENTS_LISTED = 16;
 
     private final SessionContext sessions;
     private final PeriodicTask task;
@@ -48,6 +48,7 @@ public final class AuthenticationMonitor implements AutoCloseable {
     private long nextAccountsNs = nextLogNs;
     private volatile int userCount;
     private volatile List<AuthenticatedClient> expiringClients = List.of();
+    private volatile List<AuthenticatedClient> outdatedClients = List.of();
     private volatile @Nullable TlsListener tls;
     private volatile @Nullable FileWatch secrets;
     private volatile CredentialStatus credentials = CredentialStatus.OK;
@@ -96,7 +97,11 @@ public final class AuthenticationMonitor implements AutoCloseable {
     private void check() {
         checkCredentials();
         final long soonMs = System.currentTimeMillis() + CERTIFICATE_NOTICE_MS;
-        expiringClients = sessions.access().clients().prune().stream()
+        final List<AuthenticatedClient> clients = sessions.access().clients().prune();
+        outdatedClients = clients.stream()
+                .filter(sessions.access().outdated()::holdsLevel)
+                .toList();
+        expiringClients = clients.stream()
                 .filter(client ->
                         client.identity().expiryMs() != 0 && client.identity().expiryMs() < soonMs)
                 .sorted(Comparator.comparingLong(client -> client.identity().expiryMs()))
@@ -137,11 +142,20 @@ public final class AuthenticationMonitor implements AutoCloseable {
         }
         credentials.addTo(faults, subject);
         final List<AuthenticatedClient> expiring = expiringClients;
-        for (final AuthenticatedClient client : expiring.subList(0, Math.min(expiring.size(), MAX_EXPIRING_LISTED))) {
+        for (final AuthenticatedClient client : expiring.subList(0, Math.min(expiring.size(), MAX_CLIENTS_LISTED))) {
             final Trouble fault = faults.add(TroubleKind.CLIENT_CERTIFICATE_EXPIRES, 0);
             fault.expected = expiring.size();
             fault.found = client.identity().expiryMs() - System.currentTimeMillis();
             putText(fault, (client.identity().name() + " at " + client.address()).strip());
+        }
+        final List<AuthenticatedClient> outdated = outdatedClients;
+        for (final AuthenticatedClient client : outdated.subList(0, Math.min(outdated.size(), MAX_CLIENTS_LISTED))) {
+            final Trouble fault = faults.add(TroubleKind.CLIENT_OUTDATED, client.schemaVersion());
+            fault.expected = client.role().value();
+            fault.found = outdated.size();
+            putText(
+                    fault,
+                    (client.identity().name() + (client.address().isEmpty() ? "" : " at " + client.address())).strip());
         }
         for (final Lockout lockout : sessions.refusals().lockouts()) {
             final Trouble fault = faults.add(TroubleKind.SECRET_REFUSED, lockout.sender());

@@ -5,6 +5,7 @@ import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.UnknownLevelException;
 import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.journal.JournalDirectoryLock;
+import io.stowage.server.session.OutdatedClients;
 
 /**
  * Raises the feature level, first in the directory's mark file and then by an entry in the log. An older release
@@ -19,6 +20,8 @@ import io.stowage.server.journal.JournalDirectoryLock;
  *       ({@code AgreedLevels}), the leader appends {@code RaiseMembers} to the replicated log, and each member applies
  *       that by calling {@link #raise}.
  * </ul>
+ *
+ * <p>In both cases, the step to level 9 waits for {@link OutdatedClients}.
  *
  * <p>Confined to the thread that applies the log.
  */
@@ -52,7 +55,16 @@ public final class FeatureLevelUpgrade {
      * {@code entry} writes the log entry, if one is needed. Returns the resulting level.
      */
     public int raiseStandalone(final Entry entry) {
-        final int level = policy.agreedLevel(engine.level());
+        return raiseAlone(OutdatedClients.highestLevelAtStart(engine), entry);
+    }
+
+    /** Raises a running standalone server's level as far as its upgrade policy and its clients allow. */
+    public void raiseServing(final OutdatedClients clients, final Entry entry) {
+        raiseAlone(clients.highestLevel(engine), entry);
+    }
+
+    private int raiseAlone(final int highest, final Entry entry) {
+        final int level = Math.min(policy.agreedLevel(engine.level()), highest);
         raise(level, FeatureLevel.release(level), entry);
         return level;
     }

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.concurrent.EpochClock;
@@ -39,6 +40,7 @@ public final class AccessControl {
     private final Supplier<Secrets> secrets;
     private final EpochClock clock;
     private final byte[] relaySecret = new byte[Secrets.GENERATED_LENGTH];
+    private final OutdatedClients outdated;
     private final ConnectedClients clients;
     private final ChunkLookups chunks = new ChunkLookups();
     private volatile Set<Revocation> revocations = Set.of();
@@ -57,10 +59,12 @@ public final class AccessControl {
             final Supplier<Secrets> secrets,
             final SecureRandom random,
             final EpochClock clock,
-            final NanoClock nanoClock) {
+            final NanoClock nanoClock,
+            final LongSupplier sessionTimeoutNs) {
         this.secrets = secrets;
         this.clock = clock;
-        this.clients = new ConnectedClients(nanoClock);
+        this.outdated = new OutdatedClients(nanoClock, sessionTimeoutNs);
+        this.clients = new ConnectedClients(nanoClock, outdated);
         random.nextBytes(relaySecret);
     }
 
@@ -76,6 +80,7 @@ public final class AccessControl {
         if (isBehindSaved) {
             saved = SavedRevocations.NONE;
         }
+        outdated.onServing();
         work(engine);
     }
 
@@ -83,11 +88,13 @@ public final class AccessControl {
     public void attach(final Engine engine) {
         engine.access().clientsOfHost(clients::write);
         engineChanges = -1;
+        outdated.onServing();
         work(engine);
     }
 
     /** Publishes changed revocations to the listeners, and answers their lookups. Returns the work count. Does not allocate when idle. */
     public int work(final Engine engine) {
+        outdated.onLevel(engine.level());
         final AccessQueries state = engine.access();
         final boolean isBehind = engine.position() < saved.position();
         if (state.revocationChanges() != engineChanges || isBehind != isBehindSaved) {
@@ -133,6 +140,10 @@ public final class AccessControl {
 
     public ConnectedClients clients() {
         return clients;
+    }
+
+    public OutdatedClients outdated() {
+        return outdated;
     }
 
     /** Creates the guard for one connection or HTTPS request. */
@@ -184,6 +195,11 @@ public final class AccessControl {
     public @Nullable Refusal check(final AuthenticatedClient client) {
         if (hasExpired(client.identity())) {
             return EXPIRED;
+        }
+        // The level can rise between a client's admission and its being seen.
+        final Refusal tooOld = outdated.refusalOf(client.schemaVersion());
+        if (tooOld != null) {
+            return tooOld;
         }
         final Secrets known = secrets.get();
         final long changes = revocationChanges;

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * gives no reason when it closes a session that exceeds {@link SessionQuotas}. A datagram's source can be forged, so
  * its sender learns nothing about the cluster before the proof.
  *
+ * <p>Every listener also refuses {@link OutdatedClients}, at the step where its refusal can carry the reason.
+ *
  * <p>Stateless and thread-safe. Listeners record the results in {@link Refusals}.
  */
 public final class Admission {
@@ -76,7 +78,7 @@ public final class Admission {
      * left.
      */
     public @Nullable Refusal onRequest(final ClientClaim claim, final boolean isLocal, final OpenSessions sessions) {
-        final Refusal refusal = versionClusterAndRole(claim);
+        final Refusal refusal = versionClusterRoleAndRelease(claim);
         if (refusal != null) {
             return refusal;
         }
@@ -136,11 +138,12 @@ public final class Admission {
 
     /**
      * Checks a connect request from the replicated log: its protocol version, cluster and role, and that it claims the
-     * identity that the session authenticated as. Returns the refusal or null. <b>Do not change:</b> all members must
-     * decide identically, including older releases. It therefore reads no settings, and new checks belong in
-     * {@link #onCredentials}.
+     * identity that the session authenticated as. Returns the refusal or null. All members must decide
+     * identically, whatever their release. So it reads no settings, and a new check needs a new feature level.
+     *
+     * @param level the feature level at the request's position in the log.
      */
-    public @Nullable Refusal onLoggedRequest(final ClientClaim claim, final SessionIdentity identity) {
+    public @Nullable Refusal onLoggedRequest(final ClientClaim claim, final SessionIdentity identity, final int level) {
         final Refusal refusal = versionClusterAndRole(claim);
         if (refusal == null && (claim.role() != identity.role() || claim.sender() != identity.sender())) {
             return new Refusal(
@@ -149,7 +152,7 @@ public final class Admission {
                     "the credentials were those of " + identity + ", the connect request names " + claim.role() + " "
                             + Integer.toUnsignedString(claim.sender()) + "; send the same in both");
         }
-        return refusal;
+        return refusal != null ? refusal : OutdatedClients.refusalOf(claim.schemaVersion(), level);
     }
 
     /**
@@ -192,6 +195,10 @@ public final class Admission {
         if (!isLeading) {
             return NOT_LEADING;
         }
+        final Refusal tooOld = release(claim);
+        if (tooOld != null) {
+            return tooOld;
+        }
         return openCount < maxSessions
                 ? null
                 : tooMany(maxSessions + " chunks that use datagrams; raise limits.chunks");
@@ -205,7 +212,7 @@ public final class Admission {
      *     configured.
      */
     public @Nullable Refusal onTlsRequest(final ClientClaim claim, final boolean isKnown) {
-        final Refusal refusal = versionClusterAndRole(claim);
+        final Refusal refusal = versionClusterRoleAndRelease(claim);
         if (refusal != null) {
             return refusal;
         }
@@ -222,6 +229,15 @@ public final class Admission {
     public @Nullable Refusal onTlsProof(
             final ClientClaim claim, final boolean isLocal, final byte[] nonce, final ProofFrame answer) {
         return proof(claim, isLocal, nonce, answer);
+    }
+
+    private @Nullable Refusal versionClusterRoleAndRelease(final ClientClaim claim) {
+        final Refusal refusal = versionClusterAndRole(claim);
+        return refusal != null ? refusal : release(claim);
+    }
+
+    private @Nullable Refusal release(final ClientClaim claim) {
+        return settings.access().outdated().refusalOf(claim.schemaVersion());
     }
 
     /**

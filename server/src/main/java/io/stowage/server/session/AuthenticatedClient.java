@@ -5,7 +5,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A client's identity, role and address. Its sessions and HTTPS requests share one instance, which {@link AccessControl#check} checks. Thread-safe. */
 public final class AuthenticatedClient {
-    record Key(ClientIdentity identity, Role role, String address) {}
+    record Key(ClientIdentity identity, Role role, String address, int schemaVersion) {
+        Key {
+            // Supported releases share an entry, so that an upgraded client is not listed twice.
+            schemaVersion = Math.min(schemaVersion, OutdatedClients.OLDEST_VERSION);
+        }
+    }
 
     /** The result of a check, which holds until the secrets or the revocations are replaced. */
     record Checked(
@@ -37,6 +42,16 @@ public final class AuthenticatedClient {
 
     public Role role() {
         return key.role();
+    }
+
+    /** Returns whether the client is older than every supported release. */
+    boolean isOutdated() {
+        return key.schemaVersion() < OutdatedClients.OLDEST_VERSION;
+    }
+
+    /** Returns the schema version of an outdated client. */
+    public int schemaVersion() {
+        return key.schemaVersion();
     }
 
     /** Returns the source address without the port; empty for IPC, and for Aeron in a cluster. */

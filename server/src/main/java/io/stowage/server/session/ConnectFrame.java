@@ -42,7 +42,7 @@ public final class ConnectFrame {
 
     /** Returns the identity that the client claims. */
     public ClientClaim claim() {
-        return ClientClaim.of((int) connect.protocolVersion(), connect.header());
+        return ClientClaim.of((int) connect.protocolVersion(), header.version(), connect.header());
     }
 
     /** Returns the correlation ID, which is the same in each retransmission of a request. */

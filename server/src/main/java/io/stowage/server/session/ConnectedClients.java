@@ -2,6 +2,7 @@ package io.stowage.server.session;
 
 import io.stowage.codecs.ClientsReplyEncoder;
 import io.stowage.codecs.CredentialKind;
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
 import java.util.Comparator;
 import java.util.List;
@@ -19,16 +20,24 @@ public final class ConnectedClients {
     private static final int MAX_LISTED = 1 << 16;
 
     private final NanoClock clock;
+    private final OutdatedClients outdated;
     private final Map<AuthenticatedClient.Key, AuthenticatedClient> listed = new ConcurrentHashMap<>();
     private final AtomicLong lastSequence = new AtomicLong();
 
-    ConnectedClients(final NanoClock clock) {
+    ConnectedClients(final NanoClock clock, final OutdatedClients outdated) {
+        this.outdated = outdated;
         this.clock = clock;
     }
 
-    /** Returns the instance for a client that has just authenticated, and lists it. */
+    /** Adds a client that sends no binary messages, and so has no release. */
     public AuthenticatedClient add(final ClientIdentity identity, final Role role, final String address) {
-        final AuthenticatedClient.Key key = new AuthenticatedClient.Key(identity, role, address);
+        return add(identity, role, address, MessageHeaderDecoder.SCHEMA_VERSION);
+    }
+
+    /** Returns the instance for a client that has just authenticated, and lists it. */
+    public AuthenticatedClient add(
+            final ClientIdentity identity, final Role role, final String address, final int schemaVersion) {
+        final AuthenticatedClient.Key key = new AuthenticatedClient.Key(identity, role, address, schemaVersion);
         final AuthenticatedClient known = listed.get(key);
         final AuthenticatedClient client =
                 known == null ? new AuthenticatedClient(key, lastSequence.incrementAndGet()) : known;
@@ -39,6 +48,7 @@ public final class ConnectedClients {
     /** Notes that a client is still connected. The server's own sessions are not listed. */
     void markSeen(final AuthenticatedClient client) {
         client.lastSeenNs = clock.nanoTime();
+        outdated.onSeen(client);
         if (!client.isListed
                 && client.role() != Role.MEMBER
                 && client.identity().kind() != CredentialKind.RELAY

@@ -68,7 +68,7 @@ public final class ProofFrame {
      * protocol version, which was checked before the challenge.
      */
     public ClientClaim claim() {
-        return ClientClaim.of(Protocol.VERSION, response.header());
+        return ClientClaim.of(Protocol.VERSION, header.version(), response.header());
     }
 
     /** Returns the secret with which {@link Admission} verified the proof, or an empty array if none was needed. */

@@ -18,8 +18,8 @@ public final class SessionContext {
     private final Refusals refusals = new Refusals(SystemNanoClock.INSTANCE);
     private volatile Secrets secrets = Secrets.NONE;
     private final RelayedOrigins relayedOrigins = new RelayedOrigins();
-    private final AccessControl access =
-            new AccessControl(this::secrets, random, SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
+    private final AccessControl access = new AccessControl(
+            this::secrets, random, SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE, this::sessionTimeoutNs);
     private @Nullable Path secretsFile;
     private List<?> secretsVersion = List.of(FileWatch.MISSING);
     private @Nullable Path accountsFile;

@@ -85,7 +85,13 @@ final class SessionGate {
         settings.refusals().note(attempt.claim(), attempt.source(), refusal);
         if (refusal == null) {
             session.onFrameReceived(nowNs);
-            session.client(settings.access().clients().add(answer.identity(), session.role(), attempt.source()));
+            session.client(settings.access()
+                    .clients()
+                    .add(
+                            answer.identity(),
+                            session.role(),
+                            attempt.source(),
+                            attempt.claim().schemaVersion()));
             session.clientOrigin(originOf(attempt, answer.identity().kind()));
             supervisor.open(session);
         } else {

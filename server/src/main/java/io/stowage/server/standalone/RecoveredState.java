@@ -40,10 +40,17 @@ import org.slf4j.LoggerFactory;
  * @param batch the batch that the main loop fills.
  * @param entries the server's own pending log entries.
  * @param meter measures the batches.
+ * @param upgrade raises the feature level.
  * @param clusterId the cluster that the directory belongs to.
  */
 record RecoveredState(
-        Engine engine, CommandLog log, RequestBatch batch, HostEntries entries, LoopMeter meter, UUID clusterId) {
+        Engine engine,
+        CommandLog log,
+        RequestBatch batch,
+        HostEntries entries,
+        LoopMeter meter,
+        FeatureLevelUpgrade upgrade,
+        UUID clusterId) {
     private static final Logger LOGGER = LoggerFactory.getLogger(RecoveredState.class);
 
     static RecoveredState open(
@@ -134,7 +141,7 @@ record RecoveredState(
             }
             LimitsFile.write(ctx.directory(), ctx.limits());
             isOpen = true;
-            return new RecoveredState(engine, log, batch, entries, meter, clusterId);
+            return new RecoveredState(engine, log, batch, entries, meter, upgrade, clusterId);
         } finally {
             if (!isOpen) {
                 engine.close();

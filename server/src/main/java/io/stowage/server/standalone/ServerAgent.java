@@ -8,6 +8,7 @@ import io.stowage.server.admin.ServerCounters;
 import io.stowage.server.admin.StateQueries;
 import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.driver.MediaContext;
+import io.stowage.server.host.FeatureLevelUpgrade;
 import io.stowage.server.host.Host;
 import io.stowage.server.host.MachineSetup;
 import io.stowage.server.ingress.RequestAdapter;
@@ -81,6 +82,8 @@ final class ServerAgent implements Agent {
     private final MachineSetup machine;
     private final int fragmentLimit;
     private final HostEntries hostEntries;
+    private final FeatureLevelUpgrade upgrade;
+    private final FeatureLevelUpgrade.Entry raiseEntry;
     private final UnloggedKeepAlives keepAlives;
     private final ReplyPublisher replies;
     private final ServerCounters counters;
@@ -126,6 +129,12 @@ final class ServerAgent implements Agent {
         this.machine = new MachineSetup(ctx.machine());
         this.fragmentLimit = ctx.maxBatchCommands();
         this.hostEntries = state.entries();
+        this.upgrade = state.upgrade();
+        this.raiseEntry = (level, release) -> {
+            hostEntries.addRaiseLevel(batch, level, release, ctx.configuredLimits());
+            log.process(batch, clients.replies(), nowNs);
+            LOGGER.info("the feature level is now {}", level);
+        };
         this.keepAlives = clients.keepAlives();
         this.replies = clients.replies();
         this.counters = counters;
@@ -288,8 +297,19 @@ final class ServerAgent implements Agent {
         if (nowNs - nextSpaceCheckNs >= 0) {
             nextSpaceCheckNs = nowNs + SPACE_CHECK_INTERVAL_NS;
             checkSpace();
+            raiseLevel();
         }
         return supervisor.tick(nowNs);
+    }
+
+    private void raiseLevel() {
+        try {
+            if (log.hasSpace()) {
+                upgrade.raiseServing(access.outdated(), raiseEntry);
+            }
+        } catch (final RuntimeException | Error e) {
+            throw fail(e);
+        }
     }
 
     private void checkSpace() {

@@ -137,7 +137,8 @@ final class FrameHandshakes {
                     .add(
                             identity,
                             session.claim.role(),
-                            connection.caller().address().getHostAddress());
+                            connection.caller().address().getHostAddress(),
+                            session.claim.schemaVersion());
             connectIfAdmitted(session, connection.caller().admit(session.client, session.claim.sender(), false));
         }
     }

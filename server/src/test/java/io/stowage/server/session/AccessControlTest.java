@@ -42,7 +42,7 @@ class AccessControlTest {
     private final CachedNanoClock clock = new CachedNanoClock();
     private Secrets secrets = ofOperator(OLD);
     private final AccessControl access =
-            new AccessControl(() -> secrets, new SecureRandom(), new CachedEpochClock(), clock);
+            new AccessControl(() -> secrets, new SecureRandom(), new CachedEpochClock(), clock, () -> 1);
 
     @Test
     void shouldKeepSessionsUntilTheirOwnSecretIsRemoved() {
@@ -89,7 +89,7 @@ class AccessControlTest {
     void shouldEnforceSavedRevocationsUntilTheEngineHasCaughtUp(@TempDir final Path directory) {
         final Path file = directory.resolve("revocations");
         final AccessControl before =
-                new AccessControl(() -> secrets, new SecureRandom(), new CachedEpochClock(), clock);
+                new AccessControl(() -> secrets, new SecureRandom(), new CachedEpochClock(), clock, () -> 1);
         before.persistIn(file);
         try (Engine first = startedEngine();
                 Engine second = startedEngine()) {

@@ -7,6 +7,7 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.SessionProof;
+import io.stowage.engine.state.FeatureLevel;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.UUID;
@@ -137,7 +138,7 @@ class AdmissionTest {
     }
 
     private static String logged(final Admission member, final ClientClaim claim) {
-        return outcome(member.onLoggedRequest(claim, new Authenticated(Role.CHUNK, SENDER)));
+        return outcome(member.onLoggedRequest(claim, new Authenticated(Role.CHUNK, SENDER), FeatureLevel.NEWEST));
     }
 
     /** Returns the outcome of a datagram proof from a remote machine, with a session limit of 1. */

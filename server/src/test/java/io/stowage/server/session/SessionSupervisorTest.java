@@ -7,6 +7,7 @@ import io.aeron.CommonContext;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.SessionProof;
 import io.stowage.server.config.IdleStrategyKind;
@@ -57,7 +58,10 @@ class SessionSupervisorTest {
                 new ConnectAttempt(1, claim, channel, STREAM, ""),
                 new ReplyBufferPool(1 << 20));
         session.nonce(new byte[SessionProof.NONCE_LENGTH]);
-        session.client(new AuthenticatedClient(new AuthenticatedClient.Key(ClientIdentity.NONE, Role.OPERATOR, ""), 1));
+        session.client(new AuthenticatedClient(
+                new AuthenticatedClient.Key(
+                        ClientIdentity.NONE, Role.OPERATOR, "", MessageHeaderDecoder.SCHEMA_VERSION),
+                1));
 
         final IdleStrategy idle = IdleStrategyKind.SLEEP.create();
         try (Subscription _ = aeron.addSubscription(CHANNEL, STREAM)) {

@@ -21,6 +21,7 @@ import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Fill;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolSafety;
 import io.stowage.server.health.Problem;
@@ -97,7 +98,7 @@ public final class StatusPage {
                                 .with("movedBytes", row.movedBytes())
                                 .with("leftBytes", row.toMoveBytes() + row.underWayBytes()))
                         .toList());
-        final String level = isPast ? "level " + features.level() : featureLevelText(features);
+        final String level = isPast ? "level " + features.level() : featureLevelText(features, diagnosis);
         return Page.of(
                 json, text(observation, stranded(observation.fleet().nodes(), usable), level, diagnosis, maintained));
     }
@@ -293,16 +294,18 @@ public final class StatusPage {
 
     /**
      * Describes the feature level (the version of the rules and formats in use), and what keeps it from rising: a
-     * member with an older version, or {@code upgrade.level = hold}.
+     * member or client with an older version, or {@code upgrade.level = hold}.
      */
-    private static String featureLevelText(final RulesStatus features) {
+    private static String featureLevelText(final RulesStatus features, final Diagnosis diagnosis) {
         final String level = "level " + features.level();
         if (features.level() >= features.newestLevel()) {
             return level;
         }
         final String held;
         if (features.heldBy().isEmpty()) {
-            held = "it is about to rise";
+            final boolean hasOutdatedClient =
+                    diagnosis.findings().stream().anyMatch(finding -> finding.code() == HealthCode.CLIENT_OUTDATED);
+            held = hasOutdatedClient ? "held by a client older than 0.8" : "it is about to rise";
         } else if (features.heldBy().contains(RulesStatus.ALONE)) {
             held = "held by upgrade.level = hold";
         } else {

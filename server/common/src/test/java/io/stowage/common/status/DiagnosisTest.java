@@ -21,6 +21,7 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.Reason;
+import io.stowage.codecs.Role;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
@@ -119,6 +120,21 @@ class DiagnosisTest {
                         "MEMBER_LAGGING [2]",
                         "CERTIFICATE_NAME_MISMATCH [2]",
                         "ENTRIES_MAY_BE_LOST [1]");
+    }
+
+    @Test
+    void shouldNameTheClientsThatHoldTheFeatureLevel() {
+        inputs.faults = List.of(
+                new TroubleRow(TroubleKind.CLIENT_OUTDATED, 6, Reason.NONE, Role.EXTENT_MANAGER.value(), 2, "", 0, ""),
+                new TroubleRow(
+                        TroubleKind.CLIENT_OUTDATED, 7, Reason.NONE, Role.CHUNK.value(), 2, "", 0, "n1 at 10.0.0.1"));
+
+        assertThat(inputs.diagnosis().findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.text())
+                    .isEqualTo(
+                            "CLIENT_OUTDATED: feature level 9 waits for the upgrade of chunk n1 at 10.0.0.1 (version 0.7) and 1 other client");
+            assertThat(finding.concerns()).map(Concern::name).containsExactly("chunk n1 at 10.0.0.1", "extent manager");
+        });
     }
 
     @Test

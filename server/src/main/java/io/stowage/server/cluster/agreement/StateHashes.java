@@ -14,6 +14,7 @@ import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.host.HostDirectory;
 import io.stowage.server.lifecycle.ServerException;
+import io.stowage.server.session.OutdatedClients;
 import io.stowage.server.session.Secrets;
 import org.agrona.DirectBuffer;
 
@@ -51,6 +52,7 @@ public final class StateHashes {
     private final SlicedStateHash state;
     private final StateHashVotes votes;
     private final AgreedLevels levels;
+    private final OutdatedClients outdated;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MemberStateHashDecoder vote = new MemberStateHashDecoder();
     private long nextPosition = Long.MAX_VALUE;
@@ -61,6 +63,7 @@ public final class StateHashes {
      */
     private boolean isUrgent;
 
+    private boolean waitsForClients;
     private boolean isJoining;
     /**
      * Whether the log has reached a state hash that this member sent since its last start. Settings mismatches before
@@ -82,6 +85,7 @@ public final class StateHashes {
         this.engine = engine;
         this.limits = limits;
         this.replies = replies;
+        this.outdated = ctx.sessions().access().outdated();
         this.state = engine.slicedStateHash(SlicedStateHash.SLICE_BYTES);
         this.levels = new AgreedLevels(ctx.members().size());
         this.votes = new StateHashVotes(ctx.members().size(), ctx.members().indexOf(ctx.memberId()), limits::rulesHash);
@@ -213,12 +217,27 @@ public final class StateHashes {
      * those of its earlier entries, so that a replay can check what it has assumed.
      */
     public void proposeRaise() {
-        final int level = levels.commonLevel();
+        final int agreed = levels.commonLevel();
+        final int level = Math.min(agreed, outdated.highestLevel(engine));
+        waitsForClients = level < agreed;
         final LoggedLimits logged = engine.loggedLimits();
         final LoggedLimits next = logged == null ? limits.inEffect() : levels.commonLimits(logged);
         final boolean changesLimits = level >= FeatureLevel.V0_6 && !next.equals(logged);
         if (replies.isLeading() && (level > engine.level() || changesLimits)) {
             hashPublisher.raiseLevel(level, next);
+        }
+    }
+
+    /**
+     * On the leader, asks the members to report again once no outdated client holds the level. Their last reports may
+     * be old, and one of them may have been stopped for a downgrade since.
+     */
+    public void work() {
+        if (waitsForClients && outdated.highestLevel(engine) == FeatureLevel.NEWEST) {
+            waitsForClients = false;
+            if (replies.isLeading()) {
+                hashPublisher.publishHash(JOINED, 0, limits.rulesHash(), agreedLevel());
+            }
         }
     }
 

@@ -154,6 +154,7 @@ final class MemberCoordinator {
 
     int work(final long nowNs) {
         credentials.work(nowNs);
+        hashes.work();
         return leadership.work(nowNs);
     }
 

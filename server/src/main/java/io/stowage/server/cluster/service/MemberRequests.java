@@ -87,7 +87,8 @@ final class MemberRequests {
             final int length) {
         switch (Engine.templateId(buffer, offset, length)) {
             case ConnectRequestDecoder.TEMPLATE_ID -> {
-                if (!rules.handshake().onConnect(session, timestamp, engine.position(), buffer, offset, length)) {
+                if (!rules.handshake()
+                        .onConnect(session, timestamp, engine.position(), engine.level(), buffer, offset, length)) {
                     droppedCount++;
                 }
             }
@@ -95,6 +96,10 @@ final class MemberRequests {
             case SessionKeepAliveDecoder.TEMPLATE_ID -> {}
             case SessionCloseDecoder.TEMPLATE_ID -> replies.endLater(session);
             default -> onRequest(session, timestamp, buffer, offset, length);
+        }
+        // Any frame will do, because a snapshot keeps neither the version nor the connect request.
+        if (session.lacksSchemaVersion() && length >= MessageHeaderDecoder.ENCODED_LENGTH) {
+            session.schemaVersion(messageHeader.wrap(buffer, offset).version());
         }
     }
 

@@ -44,6 +44,7 @@ public final class ClusterHandshake {
             final ClusterSession session,
             final long timestampMs,
             final long position,
+            final int level,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
@@ -51,7 +52,7 @@ public final class ClusterHandshake {
             return false;
         }
         final ClientClaim claim = frame.claim();
-        final Refusal refusal = admission.onLoggedRequest(claim, session);
+        final Refusal refusal = admission.onLoggedRequest(claim, session, level);
         if (refusal == null) {
             session.open();
         } else {

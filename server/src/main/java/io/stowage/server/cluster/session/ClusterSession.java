@@ -37,6 +37,7 @@ public final class ClusterSession implements SessionIdentity {
     }
 
     private static final int NOT_BATCHED = 0;
+    private static final int UNKNOWN_VERSION = Integer.MAX_VALUE;
 
     private final long id;
     private final int clientNumber;
@@ -50,6 +51,7 @@ public final class ClusterSession implements SessionIdentity {
     private State state = State.NEW;
     private long engineId;
     private long refusedAtMs;
+    private int schemaVersion = UNKNOWN_VERSION;
     private @Nullable AuthenticatedClient authenticated;
     private @Nullable ReplyChannel replies;
     private boolean hasPendingWork;
@@ -143,6 +145,16 @@ public final class ClusterSession implements SessionIdentity {
         return channel;
     }
 
+    /** Returns whether the client's release has yet to be learnt. The TLS listener knows those of its own clients. */
+    public boolean lacksSchemaVersion() {
+        return schemaVersion == UNKNOWN_VERSION && isOpen() && !isRelayed() && role() != Role.MEMBER;
+    }
+
+    public void schemaVersion(final int value) {
+        schemaVersion = value;
+        authenticated = null;
+    }
+
     /** Returns whether this member still accepts the secret with which the session was opened. Only the leader asks. */
     public boolean hasValidSecret(final AccessControl access) {
         if (isBatched()) {
@@ -150,7 +162,11 @@ public final class ClusterSession implements SessionIdentity {
         }
         if (authenticated == null) {
             authenticated = access.clients()
-                    .add(ClientIdentity.ofSecret(principal.credential(), role(), principal.secretId()), role(), "");
+                    .add(
+                            ClientIdentity.ofSecret(principal.credential(), role(), principal.secretId()),
+                            role(),
+                            "",
+                            schemaVersion);
         }
         return access.check(authenticated) == null;
     }
