@@ -14,6 +14,9 @@
   <description>The SBE schema, which is the contract, and the codecs generated from it.</description>
 
   <properties>
+    <schema.file>${project.basedir}/src/main/resources/io/stowage/codecs/stowage-schema.xml</schema.file>
+    <!-- CMake and .ci/lint name directories of their own. -->
+    <cpp.codecs.directory>${project.build.directory}/cpp</cpp.codecs.directory>
     <maven.compiler.release>${sdk.java.release}</maven.compiler.release>
   </properties>
 
@@ -88,7 +91,7 @@
               <includePluginDependencies>true</includePluginDependencies>
               <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
               <arguments>
-                <argument>${project.basedir}/src/main/resources/io/stowage/codecs/stowage-schema.xml</argument>
+                <argument>${schema.file}</argument>
               </arguments>
               <systemProperties>
                 <systemProperty>
@@ -129,6 +132,47 @@
                   <value>io.stowage.codecs.precedence.checks</value>
                 </systemProperty>
               </systemProperties>
+            </configuration>
+          </execution>
+          <execution>
+            <id>cpp-codecs</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath>
+                  <dependency>uk.co.real-logic:sbe-tool</dependency>
+                  <dependency>org.agrona:agrona</dependency>
+                </classpath>
+                <argument>${project.basedir}/src/main/generators/CppCodecs.java</argument>
+                <argument>${schema.file}</argument>
+                <argument>${project.basedir}/src/main/generators/cpp-messages.txt</argument>
+                <argument>${cpp.codecs.directory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>message-reference</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/src/main/generators/MessageReference.java</argument>
+                <argument>${schema.file}</argument>
+                <argument>${project.build.directory}/messages.md</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -3,6 +3,7 @@ project(Stowage VERSION 0.9.0 DESCRIPTION "Stowage's clients for storage daemons
 
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
+include(cmake/Codecs.cmake)
 
 add_library(
   stowage STATIC
@@ -30,7 +31,7 @@ target_compile_features(stowage PUBLIC cxx_std_17)
 set_target_properties(stowage PROPERTIES CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON)
 target_include_directories(stowage PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include>
                                           $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
-target_include_directories(stowage SYSTEM PUBLIC $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/generated>)
+target_include_directories(stowage SYSTEM PUBLIC $<BUILD_INTERFACE:${stowage_generated}>)
 
 # Extent managers speak TLS. They are a library of their own, so that storage daemons need no OpenSSL.
 find_package(OpenSSL 1.1.1)
@@ -75,7 +76,7 @@ else()
 endif()
 
 install(TARGETS stowage EXPORT StowageTargets)
-install(DIRECTORY include/stowage generated/stowage_codecs DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
+install(DIRECTORY include/stowage ${stowage_generated}/stowage_codecs DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
 install(EXPORT StowageTargets NAMESPACE Stowage:: DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/Stowage)
 configure_package_config_file(cmake/StowageConfig.cmake.in StowageConfig.cmake
                               INSTALL_DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/Stowage)

@@ -331,6 +331,11 @@
                     <prefix>/usr/share/doc/stowage/docs</prefix>
                   </mapper>
                 </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/../codecs/target/messages.md</src>
+                  <dst>/usr/share/doc/stowage/docs/reference/messages.md</dst>
+                </data>
               </dataSet>
             </configuration>
           </execution>

@@ -9,7 +9,8 @@ add_compile_options(-O1 -gline-tables-only -fsanitize=fuzzer-no-link,address,und
 add_compile_definitions(_GLIBCXX_ASSERTIONS)
 add_link_options(-fsanitize=address,undefined)
 include_directories(../include ../src)
-include_directories(SYSTEM ../generated)
+include(../cmake/Codecs.cmake)
+include_directories(SYSTEM ${stowage_generated})
 
 file(GLOB core CONFIGURE_DEPENDS ../src/*.cpp)
 file(GLOB tls CONFIGURE_DEPENDS ../src/tls/*.cpp)

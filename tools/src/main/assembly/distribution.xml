@@ -98,6 +98,10 @@
       <source>${project.basedir}/../codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml</source>
       <outputDirectory>schema</outputDirectory>
     </file>
+    <file>
+      <source>${project.basedir}/../codecs/target/messages.md</source>
+      <outputDirectory>docs/reference</outputDirectory>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -128,6 +132,11 @@
         <exclude>cpp/fuzz/**</exclude>
         <exclude>**/node_modules/**</exclude>
       </excludes>
+    </fileSet>
+    <fileSet>
+      <!-- So that the C++ libraries build without a JDK. -->
+      <directory>${project.basedir}/../codecs/target/cpp</directory>
+      <outputDirectory>cpp/generated</outputDirectory>
     </fileSet>
   </fileSets>
 </assembly>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.wire.FirstBlock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,10 +20,11 @@ class CppBlockLayoutsTest {
 
     @Test
     void shouldMatchTheTableOfTheCppClient() throws Exception {
+        final List<String> used = Files.readAllLines(Path.of("src/main/generators/cpp-messages.txt"));
         final StringBuilder rows = new StringBuilder();
         for (final Element message : new Schema().messages()) {
             final String name = message.getAttribute("name");
-            if (CppCodecsTest.MESSAGES.contains(name)) {
+            if (used.contains(name)) {
                 appendRows(rows, message, name + "Decoder", message.getAttribute("id"), 0);
             }
         }

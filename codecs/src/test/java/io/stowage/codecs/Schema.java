@@ -25,10 +25,6 @@ final class Schema {
         }
     }
 
-    String attribute(final String name) {
-        return root.getAttribute(name);
-    }
-
     List<Element> messages() {
         return children(root, "sbe:message");
     }

@@ -117,7 +117,7 @@ class JournalCommandTest {
         assertThat(Cli.run("journal", "dump", directory.toString(), "--command", "RegisterChunks")
                         .errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: the schema has no command 'RegisterChunks'; the nearest one is RegisterChunk, and"
-                        + " docs/reference/messages.md lists them");
+                        + " the schema, stowage-schema.xml, lists them");
     }
 
     private static final String SCENARIO = """

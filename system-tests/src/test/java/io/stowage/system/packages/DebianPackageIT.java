@@ -89,6 +89,13 @@ class DebianPackageIT {
     }
 
     @Test
+    void shouldContainTheMessageReference() {
+        assertThat(scratch.resolve("data/usr/share/doc/stowage/docs/reference").resolve("messages.md"))
+                .content()
+                .contains("### ReserveForAllocation (");
+    }
+
+    @Test
     void shouldHaveFilesThatOnlyRootCanWrite() throws Exception {
         final List<String> files = Command.run(
                         "tar",

@@ -2,6 +2,7 @@ package io.stowage.system.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.faults.Subprocess;
 import io.stowage.tools.cli.Version;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,25 @@ class TarballIT {
         assertThat(root.resolve("schema/openapi.json")).content().contains("/v1/reserveForAllocation");
         assertThat(root.resolve("schema/openapi-extensible.json")).content().contains("/v1/reserveForAllocation");
         assertThat(root.resolve("schema/stowage-schema.xml")).content().contains("ReserveForAllocation");
+    }
+
+    @Test
+    void shouldContainTheMessageReference() {
+        assertThat(root.resolve("docs/reference").resolve("messages.md"))
+                .content()
+                .contains("### ReserveForAllocation (");
+    }
+
+    /** The tarball has no Java build, so CMake can only use the codecs that it includes. */
+    @Test
+    void shouldConfigureTheCppLibrariesWithoutGeneratingTheCodecs(@TempDir final Path build) throws IOException {
+        assertThat(root.resolve("cpp/generated/stowage_codecs/ReserveForAllocation.h"))
+                .exists();
+        Subprocess.assumeInstalled("cmake", "make", "c++");
+
+        assertThat(Subprocess.of("cmake", "-S" + root.resolve("cpp"), "-B" + build, "-DBUILD_TESTING=OFF")
+                        .runChecked())
+                .doesNotContain("Maven");
     }
 
     @Test

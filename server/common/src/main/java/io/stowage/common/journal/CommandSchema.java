@@ -48,7 +48,7 @@ public final class CommandSchema {
                 .toList();
         if (!names.contains(name)) {
             throw new ToolException("the schema has no command '" + name + "'; the nearest one is "
-                    + NearestName.of(name, names) + ", and docs/reference/messages.md lists them");
+                    + NearestName.of(name, names) + ", and the schema, stowage-schema.xml, lists them");
         }
     }
 

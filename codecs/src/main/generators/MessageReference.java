@@ -1,41 +1,37 @@
-package io.stowage.codecs;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 
-/**
- * Checks that {@code docs/reference/messages.md} matches the schema. To regenerate it, run {@code ./mvnw -pl codecs
- * test -Dtest=MessageReferenceTest -Dstowage.docs.update=true}.
- */
-class MessageReferenceTest {
-    private static final Path PAGE = Path.of("..", "docs", "reference", "messages.md");
-
-    private final Schema schema = new Schema();
+/** A packaging step: writes the schema as tables in Markdown. The arguments are the schema and the page. */
+final class MessageReference {
+    private final Element schema;
     private final StringBuilder page = new StringBuilder();
 
-    @Test
-    void shouldMatchTheReferencePage() throws IOException {
-        write();
-        if (Boolean.getBoolean("stowage.docs.update")) {
-            Files.writeString(PAGE, page);
-        }
-        assertThat(Files.readString(PAGE))
-                .as("docs/reference/messages.md is out of date; see the comment of this test")
-                .isEqualTo(page.toString());
+    private MessageReference(final Element schema) {
+        this.schema = schema;
+    }
+
+    public static void main(final String[] arguments) throws Exception {
+        final MessageReference reference = new MessageReference(DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(Path.of(arguments[0]).toFile())
+                .getDocumentElement());
+        reference.write();
+        final Path file = Path.of(arguments[1]);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, reference.page);
     }
 
     private void write() {
         line("# Messages");
         line("");
-        line(
-                "Generated from the schema `codecs/src/main/resources/io/stowage/codecs/stowage-schema.xml`; do not edit.");
+        line("Generated from the schema, `stowage-schema.xml`.");
         line("");
-        line("Schema id " + schema.attribute("id") + ", version " + schema.attribute("version")
+        line("Schema id " + schema.getAttribute("id") + ", version " + schema.getAttribute("version")
                 + ", little endian. Every frame is an SBE message header (8 bytes: block length, template id, schema id,"
                 + " version) and one message. Sizes are bytes, times milliseconds of the log's clock unless a field says"
                 + " otherwise.");
@@ -51,22 +47,22 @@ class MessageReferenceTest {
         section("Log entries written by the server", 400, 499);
         line("## Composites");
         line("");
-        for (final Element composite : schema.types("composite")) {
+        for (final Element composite : types("composite")) {
             heading(composite.getAttribute("name"), composite);
             line("| field | type | meaning |");
             line("| --- | --- | --- |");
-            for (final Element field : Schema.children(composite)) {
+            for (final Element field : children(composite)) {
                 line("| " + field.getAttribute("name") + " | " + typeOf(field) + " | " + meaning(field) + " |");
             }
             line("");
         }
         line("## Enumerations");
         line("");
-        for (final Element each : schema.types("enum")) {
+        for (final Element each : types("enum")) {
             heading(each.getAttribute("name"), each);
             line("| value | code | meaning |");
             line("| --- | --- | --- |");
-            for (final Element value : Schema.children(each, "validValue")) {
+            for (final Element value : children(each, "validValue")) {
                 line("| " + value.getAttribute("name") + " | " + value.getTextContent() + " | " + meaning(value)
                         + " |");
             }
@@ -77,7 +73,7 @@ class MessageReferenceTest {
     private void section(final String title, final int first, final int last) {
         line("## " + title);
         line("");
-        for (final Element message : schema.messages()) {
+        for (final Element message : children(schema, "sbe:message")) {
             final int id = Integer.parseInt(message.getAttribute("id"));
             if (id >= first && id <= last) {
                 heading(message.getAttribute("name") + " (" + id + ")", message);
@@ -90,13 +86,29 @@ class MessageReferenceTest {
     }
 
     private void fields(final Element parent, final String prefix) {
-        for (final Element field : Schema.children(parent, "field", "group", "data")) {
+        for (final Element field : children(parent, "field", "group", "data")) {
             final String name = prefix + field.getAttribute("name");
             line("| " + name + " | " + typeOf(field) + " | " + meaning(field) + " |");
             if ("group".equals(field.getTagName())) {
                 fields(field, name + ".");
             }
         }
+    }
+
+    private List<Element> types(final String kind) {
+        return children(children(schema, "types").getFirst(), kind);
+    }
+
+    /** Returns the child elements with the given tag names, or all of them if no name is given. */
+    private static List<Element> children(final Element parent, final String... names) {
+        final List<Element> found = new ArrayList<>();
+        for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
+            if (node instanceof Element element
+                    && (names.length == 0 || List.of(names).contains(element.getTagName()))) {
+                found.add(element);
+            }
+        }
+        return found;
     }
 
     private static String typeOf(final Element field) {
