@@ -66,7 +66,7 @@ if(OpenSSL_FOUND)
     src/tls/extent_manager_client.cpp)
   include(cmake/Tls.cmake)
   add_library(Stowage::extent_manager ALIAS stowage_extent_manager)
-  target_link_libraries(stowage_extent_manager PUBLIC stowage PRIVATE OpenSSL::SSL)
+  target_link_libraries(stowage_extent_manager PUBLIC stowage stowage_tls PRIVATE OpenSSL::SSL)
   set_target_properties(stowage_extent_manager PROPERTIES EXPORT_NAME extent_manager CXX_EXTENSIONS OFF
                                                           POSITION_INDEPENDENT_CODE ON)
   install(TARGETS stowage_extent_manager EXPORT StowageExtentManagerTargets)

@@ -15,7 +15,3 @@ add_library(Stowage::tls ALIAS stowage_tls)
 target_link_libraries(stowage_tls PUBLIC stowage PRIVATE OpenSSL::SSL Threads::Threads)
 set_target_properties(stowage_tls PROPERTIES EXPORT_NAME tls CXX_EXTENSIONS OFF POSITION_INDEPENDENT_CODE ON)
 install(TARGETS stowage_tls EXPORT StowageExtentManagerTargets)
-
-# The extent manager's archive contains the same objects, because released link lines do not name libstowage_tls.
-target_sources(stowage_extent_manager PRIVATE $<TARGET_OBJECTS:stowage_tls>)
-add_dependencies(stowage_extent_manager stowage_tls)

@@ -96,7 +96,6 @@ Handshake::Heard Handshake::onVerdict(const Frame &frame) {
         identity_.clusterLow = event.clusterLow();
     }
     sessionId_ = event.sessionId();
-    schemaVersion_ = event.actingVersion();
     return Heard::Open;
 }
 

@@ -48,7 +48,6 @@ public:
     [[nodiscard]] DatagramSeal seal() const { return {secret_, nonce_, sessionId_, identity_.sender}; }
 
     [[nodiscard]] std::int64_t sessionId() const { return sessionId_; }
-    [[nodiscard]] std::uint64_t schemaVersion() const { return schemaVersion_; }  ///< That the server speaks.
     [[nodiscard]] const Refusal &refusal() const { return refusal_; }
 
 private:
@@ -60,7 +59,6 @@ private:
     std::int64_t askingId_ = 0;   ///< Of the requests that await a challenge; 0: none.
     std::int64_t provingId_ = 0;  ///< Of the proof that awaits its verdict; 0: none.
     std::int64_t sessionId_ = 0;
-    std::uint64_t schemaVersion_ = 0;
     Nonce nonce_{};
     Refusal refusal_{};
 };

@@ -18,7 +18,6 @@ constexpr std::int64_t kSilenceNs = 5'000 * kMillisecond;
 constexpr std::int64_t kMinSearchPauseNs = 75 * kMillisecond;
 constexpr std::size_t kConnectRequestCapacity = 256;
 constexpr int kLostAfterSent = 3;
-constexpr std::uint64_t kKeepsSessionSinceSchema = 3;
 constexpr int kReceiveLimit = 16;
 constexpr int kHandshakeReceiveLimit = 64;
 
@@ -69,11 +68,8 @@ bool Session::transmit() {
 }
 
 void Session::reopen() {
-    if (state_ == State::Open && handshake_.schemaVersion() >= kKeepsSessionSinceSchema) {
+    if (state_ == State::Open) {
         listener_.onOpen();
-    } else if (state_ == State::Open) {
-        endSession();
-        connect();
     }
 }
 

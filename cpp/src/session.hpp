@@ -35,7 +35,7 @@ public:
     /// Sends what was encoded there; false where that has to be tried again later.
     bool send(std::size_t length) override;
 
-    /// The chunk has got its id: goes on in this session where the server allows it, else ends it and opens the next at once.
+    /// Keeps the session, which the server has moved to the ID that the chunk has just received.
     void reopen() override;
 
     void close() override;

@@ -319,15 +319,12 @@ TEST(ChunkClient, ReachesAnIpv4ServerAmongIpv6Addresses) {
     EXPECT_EQ(pair.acks.size(), 1U);
 }
 
-TEST(ChunkClient, ShakesHandsAgainUnderItsIdOnlyWithAServerOfVersion02) {
-    for (const int schemaVersion : {2, 3}) {
-        Pair pair;
-        pair.server.schemaVersion = static_cast<std::uint16_t>(schemaVersion);
-        pair.run(1s);
+TEST(ChunkClient, KeepsItsSessionWhenItGetsItsId) {
+    Pair pair;
+    pair.run(1s);
 
-        EXPECT_EQ(pair.server.connectRequests, schemaVersion == 2 ? 2 : 1);
-        EXPECT_EQ(pair.acks.size(), 1U);
-    }
+    EXPECT_EQ(pair.server.connectRequests, 1);
+    EXPECT_EQ(pair.acks.size(), 1U);
 }
 
 TEST(ChunkClient, GoesOnWhileTheNameServiceHangsAndSharesItsQuestion) {

@@ -136,7 +136,6 @@ void FakeServer::sendEvent(std::int64_t correlationId, std::int64_t sessionId, R
         .result(result)
         .closed(BooleanType::FALSE)
         .putDetail(detail);
-    MessageHeader(out_, sizeof out_).version(schemaVersion);
     sendOpen(kHeader + event.encodedLength());
 }
 

@@ -42,7 +42,6 @@ public:
 
     std::chrono::milliseconds delay{0};  ///< Of each answer.
     std::vector<std::uint8_t> secret{1, 2, 3};
-    std::uint16_t schemaVersion = stowage::codecs::KeepAlive::sbeSchemaVersion();  ///< That its verdicts name.
     bool isMute = false;
     bool isLeading = true;
     int connectRequests = 0;

@@ -58,7 +58,7 @@ public:
     bool answersReports = true;
     bool speaksStowage = true;
     bool speaksOnlyTls12 = false;
-    bool supportsStandbys = false;  ///< False: like a member of release 0.6.
+    bool supportsStandbys = false;  ///< False: it neither offers nor accepts standby connections.
     bool confirmsStandbys = true;   ///< False: it announces itself on streams that it has never accepted.
     bool knowsNoLeader = false;
     std::string leader;  ///< Not empty: it follows that one.

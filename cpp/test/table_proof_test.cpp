@@ -112,7 +112,7 @@ TEST(TableProof, RefusesAForeignTableItselfIfTheServerCannot) {
     Manager manager;
     manager.prove({8, 55, version(40)});
     manager.run();
-    manager.answer<CheckTable>(ResultCode::MALFORMED, Reason::UNKNOWN_TEMPLATE);
+    manager.answer<CheckTable>(ResultCode::CONFLICT, Reason::NOT_AVAILABLE);
     EXPECT_EQ(manager.stopped.reason, Reason::TABLE_FOREIGN);
     EXPECT_EQ(manager.count<ConnectEm>(), 0);
 }

@@ -462,7 +462,7 @@ TEST(TlsChunks, ProbeAStandbyConnectionRarelyAndReplaceADeadOne) {
     EXPECT_EQ(node.chunks[0].messages, "");
 }
 
-TEST(TlsChunks, AskAnOlderFollowerForAStandbyConnectionOnceAMinute) {
+TEST(TlsChunks, AskARefusingFollowerForAStandbyConnectionOnceAMinute) {
     NodeOfCluster node;
     node.follower.supportsStandbys = false;
     node.awaitStandbyRequest();
@@ -471,7 +471,7 @@ TEST(TlsChunks, AskAnOlderFollowerForAStandbyConnectionOnceAMinute) {
     EXPECT_EQ(node.chunks[0].messages, "");
 }
 
-TEST(TlsChunks, OpenNoStandbyConnectionUnderAnOlderLeader) {
+TEST(TlsChunks, OpenNoStandbyConnectionUnlessTheLeaderOffersThem) {
     NodeOfCluster node;
     node.server.supportsStandbys = false;
     node.runFor(20s);

@@ -173,7 +173,7 @@ struct ChunkInfo {
     std::uint32_t node;
     std::uint32_t pool;
 
-    // Ids of its failure domains. A server before 0.4 sends none, which reads as 0.
+    // Ids of its failure domains.
     std::uint32_t zone = 0;
     std::uint32_t rack = 0;
     std::uint32_t brick = 0;    ///< 0: none.

@@ -110,7 +110,7 @@ void ExtentProtocol::Core::on(const reply::Connected &answer) {
     thinBlockBytes = answer.thinBlockBytes;
     on(answer.standing.topology);
     on(reply::Capabilities{answer.capabilities});
-    on(reply::ChunkCapabilities{answer.standing.chunkCapabilities.value_or(chunkCapabilities)});
+    on(reply::ChunkCapabilities{answer.standing.chunkCapabilities});
     if (answer.standing.isReportWanted) {
         reports.want();
     }
@@ -205,7 +205,7 @@ void ExtentProtocol::Core::on(const reply::Heartbeat &answer) {
     }
     on(answer.standing.topology);
     onLoads(answer.loads);
-    on(reply::ChunkCapabilities{answer.standing.chunkCapabilities.value_or(chunkCapabilities)});
+    on(reply::ChunkCapabilities{answer.standing.chunkCapabilities});
     // One that is under way may well be what is wanted; the next beat asks again.
     if (answer.standing.isReportWanted && reports.isIdle()) {
         reports.want();
@@ -245,8 +245,8 @@ void ExtentProtocol::Core::onStanding(const reply::Standing &standing, Time sent
     renewLease(sent);
     proof.onStanding(standing);
     leaseTime = standing.sessionTimeout;
-    if (standing.expiredReposition && *standing.expiredReposition != expiredReposition) {
-        expiredReposition = *standing.expiredReposition;
+    if (standing.expiredReposition != expiredReposition) {
+        expiredReposition = standing.expiredReposition;
         copies.stopUpTo(expiredReposition);
     }
 }
@@ -324,8 +324,8 @@ void ExtentProtocol::Core::on(const reply::Topology &news) {
 void ExtentProtocol::Core::on(const reply::Loads &news) {
     poolModes.onVersion(news.modesVersion);
     onLoads(news);
-    if (news.capacityLoadPpm && news.performanceLoadPpm) {
-        tell(settings.onModeCause, *news.capacityLoadPpm, *news.performanceLoadPpm);
+    if (news.capacityLoadPpm) {
+        tell(settings.onModeCause, *news.capacityLoadPpm, news.performanceLoadPpm);
     }
 }
 
@@ -335,9 +335,9 @@ void ExtentProtocol::Core::onLoads(const reply::Loads &news) {
         modes = news.modes;
         tell(settings.onModes, news.modes);
     }
-    if (news.performanceLoadPpm && news.performanceLoadPpm != performanceLoadPpm) {
+    if (news.performanceLoadPpm != performanceLoadPpm) {
         performanceLoadPpm = news.performanceLoadPpm;
-        tell(settings.onPerformanceLoad, *news.performanceLoadPpm);
+        tell(settings.onPerformanceLoad, news.performanceLoadPpm);
     }
 }
 

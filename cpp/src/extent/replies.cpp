@@ -51,17 +51,8 @@ std::int64_t checkedVersion(std::int64_t field) {
     return field;
 }
 
-/// An older server sends no version, which reads as a negative number.
-std::int64_t versionOf(std::int64_t field) { return std::max<std::int64_t>(0, field); }
-Reason::Value reasonOf(Reason::Value field) { return field == Reason::NULL_VALUE ? Reason::NONE : field; }
-
-/// A rule that is absent or unknown counts as none.
+/// An unknown rule counts as none.
 SurvivalRule::Value ruleOf(SurvivalRule::Value field) { return field <= SurvivalRule::ZONE ? field : SurvivalRule::NONE; }
-
-template <typename Number>
-std::optional<Number> unlessNull(Number value, Number null) {
-    return value == null ? std::nullopt : std::optional(value);
-}
 
 template <typename Message>
 Verdict verdictOf(Message &message) {
@@ -72,13 +63,12 @@ Verdict verdictOf(Message &message) {
 
 template <typename Message>
 Standing standingOf(Message &message) {
-    const auto timeoutMs = unlessNull(message.sessionTimeoutMs(), Message::sessionTimeoutMsNullValue());
     return {{message.topologyVersion(), message.nodeMapVersion()},
             message.reportWanted() == kTrue,
-            unlessNull(message.repositions(), Message::repositionsNullValue()).value_or(0),
-            std::chrono::milliseconds(timeoutMs.value_or(0)),
-            timeoutMs ? std::optional(message.expiredReposition()) : std::nullopt,
-            message.enabledChunkCapabilitiesInActingVersion() ? std::optional(message.enabledChunkCapabilities()) : std::nullopt,
+            message.repositions(),
+            std::chrono::milliseconds(message.sessionTimeoutMs()),
+            message.expiredReposition(),
+            message.enabledChunkCapabilities(),
             message.checksTables() == kTrue};
 }
 
@@ -89,8 +79,7 @@ Modes modesOf(const Entry &entry) {
 
 template <typename Message>
 Loads loadsOf(const Message &message) {
-    return {modesOf(message), unlessNull(message.performanceLoadPpm(), Message::performanceLoadPpmNullValue()),
-            versionOf(message.modesVersion())};
+    return {modesOf(message), message.performanceLoadPpm(), message.modesVersion()};
 }
 
 template <typename Entry>
@@ -119,12 +108,10 @@ Segment granted(std::uint32_t chunk, std::uint64_t bytes) {
 
 ChunkInfo infoOf(codecs::ChunksReply::Rows &row) {
     ChunkInfo info{statusOf(row), formatIp({row.ip().high(), row.ip().low()}), row.port(), row.node(), row.pool()};
-    if (row.zoneInActingVersion()) {
-        info.zone = row.zone();
-        info.rack = row.rack();
-        info.brick = row.brick();
-        info.stopping = row.stopping();
-    }
+    info.zone = row.zone();
+    info.rack = row.rack();
+    info.brick = row.brick();
+    info.stopping = row.stopping();
     info.incarnation = row.incarnation();
     info.capabilities = row.capabilities();
     info.capacityBytes = bytesOf(row.capacityBytes());
@@ -149,7 +136,7 @@ Any read(codecs::ChunkStateChanged &message) { return statusOf(message); }
 
 Any read(codecs::ModeChanged &message) {
     Loads loads = loadsOf(message);
-    loads.capacityLoadPpm = unlessNull(message.capacityLoadPpm(), codecs::ModeChanged::capacityLoadPpmNullValue());
+    loads.capacityLoadPpm = message.capacityLoadPpm();
     return loads;
 }
 
@@ -167,8 +154,7 @@ Any read(codecs::ReservationsReply &message) {
 }
 
 Any read(codecs::EmHeartbeatReply &message) {
-    Heartbeat beat{verdictOf(message), standingOf(message), loadsOf(message), message.plan(),
-                   versionOf(message.safetyVersion()), {}, {}};
+    Heartbeat beat{verdictOf(message), standingOf(message), loadsOf(message), message.plan(), message.safetyVersion(), {}, {}};
     message.quotas().forEach([&](auto &quota) { beat.quotas.push_back(allowanceOf(quota)); });
     message.moves().forEach([&](auto &move) { beat.moves.push_back({move.source(), move.tier(), bytesOf(move.bytes())}); });
     return beat;
@@ -177,7 +163,7 @@ Any read(codecs::EmHeartbeatReply &message) {
 Any read(codecs::ReserveForAllocationReply &message) {
     Allocated all{verdictOf(message), message.header().position(), {}};
     message.items().forEach([&](auto &item) {
-        Grant &grant = all.grants.emplace_back(Grant{item.result(), reasonOf(item.reason()), {}, ruleOf(item.survivalRule())});
+        Grant &grant = all.grants.emplace_back(Grant{item.result(), item.reason(), {}, ruleOf(item.survivalRule())});
         grant.fullDomainNode = item.fullDomainNode() == item.fullDomainNodeNullValue() ? 0 : item.fullDomainNode();
         auto &extents = grant.extents;
         item.chunks().forEach([&](auto &entry) {
@@ -193,17 +179,17 @@ Any read(codecs::ReserveForAllocationReply &message) {
 Any read(codecs::ReserveForRepositionReply &message) {
     Repositioned all{verdictOf(message), {}};
     message.items().forEach([&](auto &item) {
-        const Copy copy{unlessNull(item.reposition(), item.repositionNullValue()).value_or(0),
+        const Copy copy{item.reposition(),
                         item.result() == ResultCode::OK ? granted(item.destination(), item.segmentBytes()) : Segment{},
                         chunksOf(item.ranked())};
-        all.items.push_back({item.result(), reasonOf(item.reason()), copy});
+        all.items.push_back({item.result(), item.reason(), copy});
     });
     return all;
 }
 
 Any read(codecs::ChunksReply &message) {
-    Chunks page{message.header().correlationId(),   message.header().result(),            message.next(),
-                versionOf(message.safetyVersion()), versionOf(message.topologyVersion()), {}};
+    Chunks page{message.header().correlationId(), message.header().result(), message.next(),
+                message.safetyVersion(),          message.topologyVersion(), {}};
     message.rows().forEach([&](auto &row) { page.rows.push_back(infoOf(row)); });
     return page;
 }

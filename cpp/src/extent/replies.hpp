@@ -31,9 +31,9 @@ struct Standing {
     bool isReportWanted;
     std::size_t repositions;                   ///< That hold slots; 0 also where none are counted.
     std::chrono::milliseconds sessionTimeout;  ///< 0: slots are never taken back.
-    std::optional<std::int64_t> expiredReposition;
-    std::optional<std::uint64_t> chunkCapabilities;  ///< A server before 0.4 sends none.
-    bool checksTables;                               ///< From feature level 6 on.
+    std::int64_t expiredReposition;
+    std::uint64_t chunkCapabilities;
+    bool checksTables;  ///< From feature level 6 on.
 };
 
 struct Connected {
@@ -64,7 +64,7 @@ struct Allowance {
 
 struct Loads {
     Modes modes;
-    std::optional<std::uint32_t> performanceLoadPpm;
+    std::uint32_t performanceLoadPpm;
     std::int64_t modesVersion;                       ///< 0 below feature level 4.
     std::optional<std::uint32_t> capacityLoadPpm{};  ///< Only in events.
 };

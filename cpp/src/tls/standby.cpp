@@ -127,7 +127,7 @@ void Standby::onFrame(const Frame &frame, const ConnectionPool &pool, Time now) 
             // Before the acceptance the connection is withheld, and a session would join and leave it in every poll.
             enter(State::Announced, now + kStandbyTimeout / 2);
         } else {
-            // A member that refuses is full, rejects the credentials, or is too old. None of that changes soon.
+            // A member that refuses is full, or rejects the credentials. Neither changes soon.
             close(now + (state_ == State::Authenticating ? kMaxStandbyPause : kMinStandbyPause));
         }
     } else if (isAccepted()) {

@@ -361,7 +361,7 @@ void TlsSession::onRefusedForGood(codecs::SessionEvent &event) {
 
 void TlsSession::onOpen(const Frame &verdict) {
     const std::uint32_t told = verdict.as<codecs::SessionEvent>().maxCommandLength();
-    maxFrameLength_ = told == 0 || told == codecs::SessionEvent::maxCommandLengthNullValue() ? FramedStream::kMaxFrameLength : told;
+    maxFrameLength_ = told == 0 ? FramedStream::kMaxFrameLength : told;
     state_ = State::Open;
     link_->markSessionOpen();
     auto event = verdict.as<codecs::SessionEvent>();

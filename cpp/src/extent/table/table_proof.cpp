@@ -126,7 +126,7 @@ int TableProof::send(Time now) {
 
 reply::Verdict TableProof::onReply(reply::Verdict verdict) {
     const bool isCheck = pending_ == TableCheck::CHECK;
-    if (isCheck && (verdict.reason == Reason::UNKNOWN_TEMPLATE || verdict.reason == Reason::NOT_AVAILABLE)) {
+    if (isCheck && verdict.reason == Reason::NOT_AVAILABLE) {
         // The server is below feature level 6, so the client decides.
         const Reason::Value reason = localRefusal();
         verdict = {verdict.request, reason == Reason::NONE ? ResultCode::OK : ResultCode::FENCED, reason, 0, claim_.identity.version};

@@ -117,7 +117,7 @@ class CppClientIT {
                 target_compile_features(manager PRIVATE cxx_std_17)
                 target_include_directories(manager PRIVATE ${CMAKE_PREFIX_PATH}/include)
                 target_link_directories(manager PRIVATE ${Stowage_DIR}/../..)
-                target_link_libraries(manager -lstowage_extent_manager -lstowage -lssl -lcrypto)
+                target_link_libraries(manager -lstowage_extent_manager -lstowage_tls -lstowage -lssl -lcrypto)
                 """);
         final Path output = scratch.resolve("links");
 
