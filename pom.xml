@@ -70,6 +70,7 @@
     <assertj.version>3.27.7</assertj.version>
     <axe-core.version>4.14.1</axe-core.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <error-prone.version>2.54.0</error-prone.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -332,6 +333,11 @@
         <groupId>com.github.freva</groupId>
         <artifactId>ascii-table</artifactId>
         <version>${ascii-table.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe</groupId>

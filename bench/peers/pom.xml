@@ -21,7 +21,6 @@
     <commons-collections4.version>4.5.0</commons-collections4.version>
     <commons-compress.version>1.26.1</commons-compress.version>
     <commons-configuration2.version>2.15.0</commons-configuration2.version>
-    <commons-io.version>2.22.0</commons-io.version>
     <commons-lang3.version>3.20.0</commons-lang3.version>
     <commons-text.version>1.15.0</commons-text.version>
     <dropwizard.version>3.2.4</dropwizard.version>

@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
+      <artifactId>stowage-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
       <artifactId>stowage-fixtures</artifactId>
       <scope>test</scope>
     </dependency>

@@ -58,7 +58,7 @@ class ModuleRulesTest {
         "scenario, codecs engine client",
         "server,   codecs probe engine client",
         "common,   codecs probe engine client scenario server",
-        "api,      codecs engine client scenario server",
+        "api,      codecs engine client scenario server common",
         "planner,  codecs engine client scenario server common",
         "console,  codecs engine client server common planner",
         "agent,    codecs probe client",

@@ -75,14 +75,14 @@ class ScenarioFilesTest {
     }
 
     @Test
-    void shouldNameTheLineThatIsInAnotherCodePage() throws IOException {
+    void shouldNameTheFileThatIsInAnotherCodePage() throws IOException {
         final Path file = Files.write(
                 scratch.resolve("windows.jsonl"),
                 "{\"command\":\"status\"}\n{\"comment\":\"Z\u00FCrich\"}\n".getBytes(StandardCharsets.ISO_8859_1));
 
         assertThat(Cli.run("scenario", file.toString()).errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: the scenario file " + file
-                        + " cannot be read: line 2 is not in UTF-8; save the text as UTF-8");
+                        + " cannot be read: it is not UTF-8 text; save it as UTF-8");
     }
 
     @Test

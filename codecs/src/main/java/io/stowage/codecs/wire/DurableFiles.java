@@ -48,7 +48,7 @@ public final class DurableFiles {
 
     /** Calls {@link #replace} unless the file already has this content. */
     public static void replaceIfChanged(final Path file, final CharSequence text) throws IOException {
-        if (!Files.exists(file) || !TextReader.read(file).contentEquals(text)) {
+        if (!Files.exists(file) || !SmallFiles.read(file).contentEquals(text)) {
             replace(file, text);
         }
     }

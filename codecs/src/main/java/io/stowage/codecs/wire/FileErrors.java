@@ -1,6 +1,7 @@
 package io.stowage.codecs.wire;
 
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -14,6 +15,9 @@ import java.util.Objects;
 
 /** Describes failed file operations. For the most common failures, the JDK's own message is only the path. */
 public final class FileErrors {
+    /** Why a file with invalid bytes cannot be read, and the remedy. */
+    public static final String NOT_TEXT = "it is not UTF-8 text; save it as UTF-8";
+
     private FileErrors() {}
 
     /** Returns the message of any failure, and adds the cause if the message has only a path. */
@@ -23,6 +27,9 @@ public final class FileErrors {
                 && cause != null
                 && cause.toString().equals(failure.getMessage())) {
             return describe(cause);
+        }
+        if (failure instanceof CharacterCodingException) {
+            return NOT_TEXT;
         }
         if (failure instanceof FileSystemException failed && failed.getReason() == null) {
             return failed.getMessage() + ": " + reason(failed);

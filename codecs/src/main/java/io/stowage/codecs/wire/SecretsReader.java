@@ -60,7 +60,7 @@ public final class SecretsReader {
         final Map<String, List<byte[]>> byOwner = new HashMap<>();
         requireOwnerOnly(file);
         int number = 0;
-        for (final String line : text(file).split("\n", -1)) {
+        for (final String line : text(file).lines().toList()) {
             number++;
             readLine(file, number, line, byOwner);
         }
@@ -72,7 +72,7 @@ public final class SecretsReader {
 
     private static String text(final Path file) throws IOException {
         try {
-            return TextReader.read(file);
+            return SmallFiles.readCredentials(file);
         } catch (final IOException e) {
             throw unreadable(file, e);
         }

@@ -7,7 +7,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.stowage.codecs.wire.Protocol;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.common.text.SavedText;
 import io.stowage.scenario.RequestLine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -225,12 +225,19 @@ record RequestHead(
         return keys.getFirst();
     }
 
+    private static Refused notUnicode() {
+        return Refused.malformed("the body is neither UTF-8 nor UTF-16 with a byte-order mark; send it as UTF-8");
+    }
+
     private static String textOf(final byte[] body) {
         final String text;
-        try (Reader reader = TextReader.of(new ByteArrayInputStream(body))) {
+        try (Reader reader = SavedText.reader(new ByteArrayInputStream(body))) {
             text = reader.readAllAsString();
-        } catch (final IOException notUnicode) {
-            throw Refused.malformed("the body is neither UTF-8 nor UTF-16; send it as UTF-8");
+        } catch (final IOException invalidBytes) {
+            throw notUnicode();
+        }
+        if (text.indexOf(0) >= 0) {
+            throw notUnicode();
         }
         final String bare = text.strip();
         if (bare.isEmpty()) {

@@ -200,7 +200,6 @@ class HttpsListenerTest {
                 pretty.getBytes(UTF_8),
                 ('\uFEFF' + pretty).getBytes(UTF_8),
                 ('\uFEFF' + pretty).getBytes(UTF_16LE),
-                pretty.getBytes(UTF_16LE),
                 pretty.getBytes(UTF_16))) {
             answers.add(client.sendPost(body, operator, "Content-Type: application/x-www-form-urlencoded")
                     .read());
@@ -221,6 +220,8 @@ class HttpsListenerTest {
         assertThat(client.get("/v1/pools", operator).body()).containsOnlyOnce("Zürich");
         assertThat(client.sendPost(pretty.getBytes(ISO_8859_1), operator).read().statusAndMessage())
                 .startsWith("400 the body is neither UTF-8 nor UTF-16");
+        assertThat(client.sendPost("{}".getBytes(UTF_16LE), operator).read().statusAndMessage())
+                .startsWith("400 the body is neither UTF-8 nor UTF-16 with a byte-order mark");
         assertThat(client.post(pretty.replace("\",", "\""), operator).statusAndMessage())
                 .startsWith("400 not JSON at line 3, column 3");
     }

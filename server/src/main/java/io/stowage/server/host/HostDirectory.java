@@ -2,7 +2,7 @@ package io.stowage.server.host;
 
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.SmallFiles;
 import io.stowage.engine.Engine;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalDirectoryLock;
@@ -88,7 +88,7 @@ public final class HostDirectory {
             if (file.endsWith(HISTORY) && Files.notExists(file)) {
                 DurableFiles.replace(file, UUID.randomUUID() + "\n");
             }
-            return Files.exists(file) ? TextReader.read(file).strip() : "restore 00000000\norigin 00000000";
+            return Files.exists(file) ? SmallFiles.read(file).strip() : "restore 00000000\norigin 00000000";
         } catch (final IOException e) {
             throw numberFailed(file, e);
         }
@@ -183,7 +183,7 @@ public final class HostDirectory {
 
     static long number(final Path file) {
         try {
-            return Long.parseLong(TextReader.read(file).strip());
+            return Long.parseLong(SmallFiles.read(file).strip());
         } catch (final IOException | NumberFormatException none) {
             return -1;
         }
@@ -210,7 +210,7 @@ public final class HostDirectory {
         if (Files.exists(mark)) {
             try {
                 throw new ServerException("the state in " + directory + " was handed over to other servers ("
-                        + TextReader.read(mark).strip()
+                        + SmallFiles.read(mark).strip()
                         + "), and running both would reserve the same space twice: start those instead. If they are"
                         + " permanently retired, remove " + mark);
             } catch (final IOException e) {
@@ -263,7 +263,7 @@ public final class HostDirectory {
             return;
         }
         try {
-            final String found = TextReader.read(file).strip();
+            final String found = SmallFiles.read(file).strip();
             if (!found.equals(Integer.toString(member))) {
                 throw new ServerException("the directory " + directory + " belongs to member " + found
                         + ", not to member "
@@ -282,7 +282,7 @@ public final class HostDirectory {
         }
         String what;
         try {
-            what = TextReader.read(mark).strip();
+            what = SmallFiles.read(mark).strip();
         } catch (final IOException e) {
             what = "this cannot be read: " + FileErrors.describe(e) + "; " + DIVERGED_ADVICE;
         }

@@ -2,7 +2,7 @@ package io.stowage.server.snapshot;
 
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.SmallFiles;
 import io.stowage.engine.state.Limits;
 import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
@@ -47,7 +47,7 @@ public final class LimitsFile {
         }
         final Properties values = new Properties();
         try {
-            values.load(new StringReader(TextReader.read(file)));
+            values.load(new StringReader(SmallFiles.read(file)));
             final HostConfig config = new HostConfig();
             for (final Key key : KEYS) {
                 config.set(

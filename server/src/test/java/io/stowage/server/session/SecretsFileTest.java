@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.codecs.Role;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.SmallFiles;
 import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -82,11 +82,11 @@ class SecretsFileTest {
     }
 
     @Test
-    void shouldReportLineWithInvalidEncoding() throws IOException {
+    void shouldNameTheFileWithInvalidBytes() throws IOException {
         write("");
         Files.write(file, ("OPERATOR=" + SECRET + "\n# Z\u00FCrich\n").getBytes(StandardCharsets.ISO_8859_1));
 
-        assertRefused("cannot read the secrets file " + file + ": line 2 is not in UTF-8; save the text as UTF-8");
+        assertRefused("cannot read the secrets file " + file + ": it is not UTF-8 text; save it as UTF-8");
     }
 
     @Test
@@ -202,7 +202,7 @@ class SecretsFileTest {
 
     @Test
     void shouldRefuseOversizedFile() throws IOException {
-        write("OPERATOR=" + SECRET + "\n" + "#".repeat(TextReader.MAX_CHARACTERS));
+        write("OPERATOR=" + SECRET + "\n" + "#".repeat(SmallFiles.MAX_BYTES));
         assertRefused("cannot read the secrets file " + file + ": it exceeds the limit of 1 MiB");
     }
 

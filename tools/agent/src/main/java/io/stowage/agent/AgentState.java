@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.SmallFiles;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ record AgentState(String dataIp, List<ChunkSite> sites, long incarnation, List<I
             return EMPTY;
         }
         try {
-            final Config json = ConfigFactory.parseString(TextReader.read(file));
+            final Config json = ConfigFactory.parseString(SmallFiles.read(file));
             final List<ChunkSite> sites = json.getConfigList("chunks").stream()
                     .map(chunk -> new ChunkSite(
                             chunk.getInt("port"),

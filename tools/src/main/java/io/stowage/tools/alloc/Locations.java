@@ -5,13 +5,14 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.FileErrors;
+import io.stowage.common.text.SavedText;
 import io.stowage.common.text.ToolException;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.JacksonIOException;
@@ -66,8 +67,7 @@ record Locations(
 
     /** Reads the output of {@code alloc --json} from a file, or from standard input if the name is {@code -}. */
     static Locations read(final String name, final Reader standardInput) {
-        try (Reader file =
-                name.equals("-") ? Reader.nullReader() : TextReader.of(Files.newInputStream(Path.of(name)))) {
+        try (Reader file = name.equals("-") ? Reader.nullReader() : SavedText.open(Path.of(name))) {
             final Printed printed = JSON.readValue(name.equals("-") ? standardInput : file, Printed.class);
             return new Locations(
                     printed.em,
@@ -77,13 +77,19 @@ record Locations(
                     printed.priority,
                     printed.segmentBytes,
                     printed.extents.stream().flatMap(List::stream).toList());
-        } catch (final JacksonIOException | IOException missing) {
-            throw new ToolException("'" + name + "' cannot be read; check its name and permissions", missing);
+        } catch (final JacksonIOException e) {
+            throw unreadable(name, Objects.requireNonNullElse(e.getCause(), e));
+        } catch (final IOException e) {
+            throw unreadable(name, e);
         } catch (final JacksonException wrong) {
             throw new ToolException(
                     (name.equals("-") ? "standard input" : name) + " is not the output of 'stowage alloc --json': "
                             + wrong.getOriginalMessage().lines().findFirst().orElse(""),
                     wrong);
         }
+    }
+
+    private static ToolException unreadable(final String name, final Throwable cause) {
+        return new ToolException("'" + name + "' cannot be read: " + FileErrors.describe(cause, Path.of(name)), cause);
     }
 }

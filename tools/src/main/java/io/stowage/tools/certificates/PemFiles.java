@@ -3,7 +3,7 @@ package io.stowage.tools.certificates;
 import io.stowage.client.TlsFiles;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.common.text.SavedText;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.files.OwnerOnly;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class PemFiles {
     static PrivateKey key(final Path file, final Path certificate) {
         // Called for its error messages: an encrypted key, a damaged file, or the key of another certificate.
         final var _ = new TlsFiles(null, certificate, file).read();
-        try (PEMParser parser = new PEMParser(new StringReader(TextReader.read(file)))) {
+        try (PEMParser parser = new PEMParser(new StringReader(SavedText.read(file)))) {
             for (Object next = parser.readObject(); next != null; next = parser.readObject()) {
                 final Object bare = next instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : next;
                 if (bare instanceof PrivateKeyInfo info) {

@@ -1,11 +1,11 @@
 package io.stowage.tools.cli;
 
-import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Printable;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -75,13 +75,17 @@ public final class Terminal {
      */
     public static Terminal ofProcess() {
         final boolean isScreen = isTerminal(1) && !"dumb".equals(System.getenv("TERM"));
+        final boolean isTyped = isTerminal(0);
         final String noColour = System.getenv("NO_COLOR");
         return new Terminal(
                 new PrintWriter(System.out, isScreen, StandardCharsets.UTF_8),
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
-                TextReader.of(System.in),
+                // A typed answer has no byte-order mark, and may be shorter than one.
+                isTyped
+                        ? new InputStreamReader(System.in, StandardCharsets.UTF_8.newDecoder())
+                        : new RedirectedInput(System.in),
                 isScreen,
-                isTerminal(0),
+                isTyped,
                 isScreen && (noColour == null || noColour.isEmpty()),
                 ScreenSize::ofTerminal);
     }

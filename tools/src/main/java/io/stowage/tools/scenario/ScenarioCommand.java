@@ -3,8 +3,8 @@ package io.stowage.tools.scenario;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.connect.ServerConnection;
+import io.stowage.common.text.SavedText;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.Limits;
 import io.stowage.scenario.EngineTarget;
@@ -18,7 +18,6 @@ import io.stowage.tools.connect.ConnectOptions;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -71,8 +70,7 @@ public final class ScenarioCommand implements Runnable {
 
     private void run(final ScenarioTarget target) {
         final Terminal terminal = Invocation.of(spec).terminal();
-        try (Reader reader =
-                file.equals(STANDARD_INPUT) ? terminal.in() : TextReader.of(Files.newInputStream(Path.of(file)))) {
+        try (Reader reader = file.equals(STANDARD_INPUT) ? terminal.in() : SavedText.open(Path.of(file))) {
             final ScenarioRunner runner = new ScenarioRunner(target);
             runner.run(reader, terminal.out());
             if (!runner.hasInput()) {

@@ -6,10 +6,10 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.HostPort;
-import io.stowage.codecs.wire.TextReader;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.Json;
+import io.stowage.common.text.SavedText;
 import io.stowage.common.text.ToolException;
 import io.stowage.scenario.ScenarioException;
 import io.stowage.scenario.ScenarioRunner;
@@ -283,7 +283,7 @@ public final class Import implements Runnable {
     }
 
     private BufferedReader open() throws IOException {
-        return new BufferedReader(TextReader.of(Files.newInputStream(file)));
+        return SavedText.open(file);
     }
 
     private JsonNode read(final int number, final String line) {

@@ -2,7 +2,7 @@ package io.stowage.client.internal.files;
 
 import io.stowage.client.StowageException;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.SmallFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -142,7 +142,7 @@ public final class Pem {
     /** Reads a file. {@code converter} is the OpenSSL command to suggest if it is binary. */
     private static String text(final Path file, final String converter) {
         try {
-            return TextReader.read(file);
+            return SmallFiles.readCredentials(file);
         } catch (final NoSuchFileException missing) {
             throw new StowageException(
                     "there is no file " + file + "; docs/operating/tls.md explains how to create certificates");

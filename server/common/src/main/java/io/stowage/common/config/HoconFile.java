@@ -10,7 +10,7 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.common.text.SavedText;
 import io.stowage.common.text.ToolException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class HoconFile {
 
     private static String text(final Path file) {
         try {
-            return TextReader.read(file);
+            return SavedText.read(file);
         } catch (final IOException e) {
             throw new ToolException(
                     "the configuration file " + file + " cannot be read: " + FileErrors.describe(e, file), e);

@@ -34,7 +34,6 @@ class HoconFileTest {
                 Arguments.of("with a mark, as some editors do", "\uFEFF" + TEXT, UTF_8),
                 Arguments.of("as Notepad's 'Unicode'", "\uFEFF" + TEXT, UTF_16LE),
                 Arguments.of("big-endian", "\uFEFF" + TEXT, UTF_16BE),
-                Arguments.of("in UTF-16 without a mark", TEXT, UTF_16LE),
                 Arguments.of("with the line ends of Windows", TEXT.replace("\n", " \r\n"), UTF_8),
                 Arguments.of("with those of old Macs", TEXT.replace('\n', '\r'), UTF_8),
                 Arguments.of("with blanks that do not break", TEXT.replace(' ', '\u00A0'), UTF_8));
@@ -52,16 +51,22 @@ class HoconFileTest {
                 .isEqualTo(7);
     }
 
-    @Test
-    void shouldNameTheLineThatIsInAnotherCodePage() throws IOException {
-        final Path file = Files.write(
-                directory.resolve("stowage.conf"),
-                TEXT.replace("Halle Z\u00FCrich", "").getBytes(ISO_8859_1));
+    static Stream<Arguments> otherEncodings() {
+        return Stream.of(
+                Arguments.of("a code page", TEXT.getBytes(ISO_8859_1)),
+                Arguments.of("UTF-16 without a mark", "agent.chunks = 7".getBytes(UTF_16LE)),
+                Arguments.of("UTF-16 that is cut off", new byte[] {(byte) 0xFF, (byte) 0xFE, '#', 0, 'a'}));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("otherEncodings")
+    void shouldNameTheFileThatIsInAnotherEncoding(final String form, final byte[] bytes) throws IOException {
+        final Path file = Files.write(directory.resolve("stowage.conf"), bytes);
 
         assertThatThrownBy(() -> HoconFile.read(file, new ArrayList<>()))
                 .isInstanceOf(ToolException.class)
-                .hasMessage("the configuration file " + file
-                        + " cannot be read: line 3 is not in UTF-8; save the text as UTF-8");
+                .hasMessage(
+                        "the configuration file " + file + " cannot be read: it is not UTF-8 text; save it as UTF-8");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.stowage.planner.inventory;
 
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.common.text.SavedText;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import java.io.IOException;
@@ -97,7 +97,7 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
             throw new ToolException(name + ": it is empty");
         }
         if (text.indexOf(0) >= 0) {
-            throw new ToolException(name + ": it is not text; save it as UTF-8");
+            throw new ToolException(name + ": " + FileErrors.NOT_TEXT);
         }
         final InventoryFile file = new InventoryFile(name, text, documents(name, text));
         if (file.json.isEmpty() && text.chars().filter(c -> c == '\n').count() > MAX_LINES) {
@@ -119,7 +119,7 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
             if (Files.size(path) > 2L * limit + 2) {
                 throw tooLarge(name, limit);
             }
-            try (Reader reader = TextReader.of(Files.newInputStream(path))) {
+            try (Reader reader = SavedText.open(path)) {
                 return textOf(name, reader, limit);
             }
         } catch (final NoSuchFileException e) {

@@ -169,7 +169,7 @@ class InventoriesTest {
                         List.of(file(example("servers.csv").substring(1), StandardCharsets.ISO_8859_1)),
                         Reader.nullReader(),
                         new Hints()))
-                .hasMessageContaining("line 1 is not in UTF-8");
+                .hasMessageContaining("it is not UTF-8 text; save it as UTF-8");
     }
 
     private static void assertHalfFull(final Inventory inventory) {

@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.join;
 
 import io.stowage.codecs.wire.DurableFiles;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.SmallFiles;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public record ClusterIdentity(UUID cluster, int restore, int origin) {
         if (!Files.exists(file)) {
             return new ClusterIdentity(cluster, 0, 0);
         }
-        final Matcher found = FORMAT.matcher(TextReader.read(file).strip());
+        final Matcher found = FORMAT.matcher(SmallFiles.read(file).strip());
         if (!found.matches()) {
             throw new ServerException(file + " is damaged; copy that file from another member");
         }

@@ -4,7 +4,7 @@ import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DurableFiles;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.SmallFiles;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.ArchiveCatalog;
 import io.stowage.server.aeron.IndexChecksums;
@@ -204,7 +204,7 @@ public record LogFiles(Path directory) {
     @Nullable
     String read(final String name) throws IOException {
         final Path file = cluster().resolve(name);
-        return Files.exists(file) ? TextReader.read(file).strip() : null;
+        return Files.exists(file) ? SmallFiles.read(file).strip() : null;
     }
 
     void write(final String name, final String text) throws IOException {

@@ -2,7 +2,7 @@ package io.stowage.server.cluster.members;
 
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.codecs.wire.TextReader;
+import io.stowage.codecs.wire.SmallFiles;
 import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ public final class MemberListFile {
             return ListedHosts.NONE;
         }
         try {
-            return parse(TextReader.read(file).lines().map(String::strip).toList());
+            return parse(SmallFiles.read(file).lines().map(String::strip).toList());
         } catch (final IOException | IllegalArgumentException e) {
             throw new ServerException(
                     "the member list " + file + " cannot be read (" + FileErrors.describe(e, file)
