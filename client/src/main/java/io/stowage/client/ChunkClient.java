@@ -4,12 +4,12 @@ import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.chunk.ChunkProbe;
-import io.stowage.client.chunk.ChunkProtocol;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.client.chunk.DiskRequest;
 import io.stowage.client.chunk.WrongDiskException;
+import io.stowage.client.chunk.internal.ChunkProtocol;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.internal.files.IdentityFile;
 import io.stowage.client.internal.session.OpenSession;
@@ -53,7 +53,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         listener = context.listener;
         this.registration = registration;
         identityFile = context.directory == null ? null : new IdentityFile(context.directory, storedIdentity);
-        protocol = new ChunkProtocol(context.settings, registration, link.identity(), context.probe, listener);
+        protocol = ChunkProtocol.create(context.settings, registration, link.identity(), context.probe, listener);
         if (storedIdentity == null && context.isDiskEmpty()) {
             protocol.emptyDisk();
         }
@@ -133,7 +133,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
      *
      * @param isStored true if it is stored, or will be before the first keepalive; false if that has failed.
      */
-    public void storesIdentity(final boolean isStored) {
+    void storesIdentity(final boolean isStored) {
         protocol.storesId(isStored);
     }
 
@@ -201,27 +201,32 @@ public final class ChunkClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Marks the start of a slow space measurement; see {@link ChunkProtocol#startMeasurement}.
+     * Clears a measurement and stamps it with the latest fence (a log position from the server). Call it before
+     * measuring, so that the server does not count segments that become live later as measured.
      *
-     * @param measurement the measurement to fill in.
+     * @param measurement the measurement that the caller will fill in.
      */
     public void startMeasurement(final ChunkMeasurement measurement) {
         protocol.startMeasurement(measurement);
     }
 
     /**
-     * Submits a finished measurement; see {@link ChunkProtocol#completeMeasurement}.
+     * Submits a finished measurement. Keepalives carry it from now on, so it must not be modified until another one
+     * replaces it.
      *
-     * @param measurement a measurement passed to {@link #startMeasurement} before.
+     * @param measurement a measurement passed to {@link #startMeasurement} before, and not the instance that was
+     *     submitted last.
      */
     public void completeMeasurement(final ChunkMeasurement measurement) {
         protocol.completeMeasurement(measurement);
     }
 
     /**
-     * Reports that the chunk's disk is gone; see {@link ChunkProtocol#diskGone}.
+     * Reports that the chunk's disk is gone. From now on, this report is sent instead of registrations and keepalives,
+     * and the server marks the chunk at this address as lost immediately.
+     * If the disk returns, create a new client.
      *
-     * @param text a description for operators: which disk is gone, and what is in its place.
+     * @param text a description for operators: which disk is gone, and what is in its place; truncated to 128 bytes.
      */
     public void diskGone(final String text) {
         protocol.diskGone(text);
@@ -257,7 +262,14 @@ public final class ChunkClient implements Agent, AutoCloseable {
         return protocol.isDiskGoneTold();
     }
 
-    /** Requests the peers that this node should probe; see {@link ChunkProtocol#findPeers}. */
+    /**
+     * Requests the peers that this node should probe; the result goes to {@link ChunkListener#onPeers}. Call it
+     * periodically, because the topology changes.
+     *
+     * <p>From then on, other nodes also probe this node, on the UDP port with the same number as this chunk's port.
+     * This chunk reports the node's probe results with {@link ChunkMeasurement#peer(int, long, int)}: each peer with a
+     * degraded path, and its own id if the node's link is degraded.
+     */
     public void findPeers() {
         protocol.findPeers();
     }

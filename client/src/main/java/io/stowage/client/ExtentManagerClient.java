@@ -12,8 +12,8 @@ import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.RepositionQueue;
-import io.stowage.client.space.RepositionRequest;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Role;
@@ -32,13 +32,18 @@ import org.jspecify.annotations.Nullable;
  * do not throw on back pressure, and do not allocate in the steady state. {@link #poll()} delivers their results to the
  * {@link ExtentListener}. Not thread-safe.
  *
- * @see ExtentProtocol for what happens when replies are lost, sessions end or servers restart.
+ * <p>When a session is lost, all requests in flight end with an unknown outcome. After a leader change, reservations
+ * are resent instead, and the next report releases whatever their first attempts reserved.
+ *
+ * <p>A segment is identified by its chunk, space class and size, and by the space version of the request that reserved
+ * it. Once {@link ExtentListener#onReported} has been called with a higher version, 0 may be passed instead, so the
+ * application needs to remember versions only for new segments. Use 0 for preloaded segments.
  */
 public final class ExtentManagerClient implements Agent, AutoCloseable {
     private final SessionLink link;
     private final NanoClock clock;
     private final ExtentListener listener;
-    private final ExtentProtocol protocol;
+    private final ManagerProtocol protocol;
     private final FrameHandler frameHandler = this::onFrame;
     private final ReserveRequest single = new ReserveRequest();
     private final int[] oneChunk = new int[1];
@@ -48,7 +53,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         clock = session.nanoClock();
         link = new SessionLink(session.resources(), session.settings().newIdentity(), new LinkListener(), deadline);
         listener = context.listener();
-        protocol = new ExtentProtocol(context.settings, context.ledger(), link.identity(), listener);
+        protocol = ManagerProtocol.create(context.settings, context.ledger(), link.identity(), listener);
     }
 
     /**
@@ -131,7 +136,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
      * @param extents the number of extents.
      * @param segmentBytes the nominal size of a segment, or 0 for the cluster's extent size.
      * @return the correlation id, or a negative {@link OfferCode}.
-     * @apiNote Superseded by {@link io.stowage.client.keeper.ExtentKeeper#allocate}, which also retries, saves and
+     * @apiNote Prefer {@link io.stowage.client.keeper.ExtentKeeper#allocate}, which also retries, saves and
      *     repairs the extent.
      */
     public long reserveForAllocation(
@@ -243,36 +248,6 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Requests sources and destinations for segments to rebuild or move, in one round trip.
-     *
-     * @param request the request; it is not modified and may be sent again.
-     * @return the correlation id, or a negative {@link OfferCode}.
-     * @apiNote Superseded by {@link io.stowage.client.keeper.ExtentKeeper} and, at a lower level, by
-     *     {@link #repositions()}. With this method, the application must prioritise the copies itself, and retry those
-     *     that are refused for lack of a slot.
-     */
-    public long reserveForReposition(final RepositionRequest request) {
-        return link.isClosed() ? OfferCode.CLOSED : protocol.reserveReposition(request, clock.nanoTime());
-    }
-
-    /**
-     * Releases a reserved copy destination that is in the ledger but whose copy never started.
-     *
-     * @param version the space version of the request that reserved it.
-     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
-     * @param segmentBytes the nominal size of the segment.
-     * @param chunk the id of the destination chunk.
-     * @return the correlation id, or a negative {@link OfferCode}. After {@link OfferCode#VERSION_ENDED}, call
-     *     {@link #endReposition} instead.
-     */
-    public long freeForReposition(final long version, final int spaceClass, final long segmentBytes, final int chunk) {
-        oneChunk[0] = chunk;
-        return link.isClosed()
-                ? OfferCode.CLOSED
-                : protocol.freeForReposition(version, spaceClass, segmentBytes, oneChunk, 0, 1, clock.nanoTime());
-    }
-
-    /**
      * Subtracts segments that the application has deleted from this extent manager's totals for a chunk. The change
      * reaches the server in a delta or in the next space report.
      *
@@ -310,28 +285,6 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Ends an incoming segment copy in this extent manager's totals. If the copy succeeded, it now counts as a segment
-     * of the destination chunk; otherwise its space is released.
-     *
-     * @param version the space version of the request that reserved the destination. If a report already covers it, 0
-     *     or any version below that of the last report.
-     * @param chunk the id of the destination chunk.
-     * @param spaceClass the {@link io.stowage.client.space.SpaceClass} number.
-     * @param segmentBytes the nominal size of the segment.
-     * @param succeeded whether the destination now holds the segment.
-     * @throws IllegalArgumentException if the ledger holds no such incoming copy; nothing is changed.
-     * @throws IllegalStateException if the version was never in use; nothing is changed.
-     */
-    public void endReposition(
-            final long version,
-            final int chunk,
-            final int spaceClass,
-            final long segmentBytes,
-            final boolean succeeded) {
-        protocol.endReposition(version, chunk, spaceClass, segmentBytes, succeeded);
-    }
-
-    /**
      * Returns the queue of segments that are waiting to be rebuilt or moved. {@link ExtentListener#onReposition} is
      * called for each copy that may start.
      *
@@ -354,7 +307,8 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
 
     /**
      * Tries to acquire a slot (a concurrency permit) for moving data down to the CAPACITY tier (sink) or up to the
-     * PERFORMANCE tier (elevate); see {@link ExtentProtocol#tryAcquireSlot}.
+     * PERFORMANCE tier (elevate). Persist the operation before you start it, so that you can pass it to
+     * {@link ExtentProtocol#preloadCommands} after a restart.
      *
      * @param kind {@link CommandKind#SINK} or {@link CommandKind#ELEVATE}.
      * @param chunk the id of the extent's lease owner; any value for an elevate.
@@ -445,7 +399,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         return protocol.ledger();
     }
 
-    /** {@return the protocol state machine behind this client, which exposes further state} */
+    /** {@return the less common operations of this client} */
     public ExtentProtocol protocol() {
         return protocol;
     }

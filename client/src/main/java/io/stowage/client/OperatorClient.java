@@ -127,16 +127,6 @@ public final class OperatorClient extends OperatorCommands implements Agent, Aut
         return link.isOpen();
     }
 
-    /**
-     * Returns the progress of connecting.
-     *
-     * @return the step of the current attempt; {@code DONE} while {@link #isConnected()}; {@code FAILED} between
-     *     attempts and after the client has stopped.
-     */
-    public ConnectState connectState() {
-        return link.connectState();
-    }
-
     /** {@return whether {@link #close()} has been called} */
     public boolean isClosed() {
         return link.isClosed();

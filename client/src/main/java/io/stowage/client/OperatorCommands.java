@@ -2,8 +2,10 @@ package io.stowage.client;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.OfferCode;
-import io.stowage.client.space.FreeRequest;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.internal.FreeRequest;
+import io.stowage.client.space.internal.ItemizedRequest;
+import io.stowage.client.space.internal.SpaceAccess;
 import io.stowage.codecs.AcceptLossEncoder;
 import io.stowage.codecs.AcceptTableEncoder;
 import io.stowage.codecs.BooleanType;
@@ -17,9 +19,7 @@ import io.stowage.codecs.ConfigQueryEncoder;
 import io.stowage.codecs.ConnectEmEncoder;
 import io.stowage.codecs.CreatePoolEncoder;
 import io.stowage.codecs.DeclareLostEncoder;
-import io.stowage.codecs.EmsQueryEncoder;
 import io.stowage.codecs.FindPeersEncoder;
-import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.HoldCapabilityEncoder;
 import io.stowage.codecs.IsolateEncoder;
 import io.stowage.codecs.LeaveOutOfBalanceEncoder;
@@ -38,7 +38,6 @@ import io.stowage.codecs.PoolConfigQueryEncoder;
 import io.stowage.codecs.PoolsQueryEncoder;
 import io.stowage.codecs.RebalanceWindowEncoder;
 import io.stowage.codecs.RegisterChunkEncoder;
-import io.stowage.codecs.RemovalQueryEncoder;
 import io.stowage.codecs.RemoveChunkEncoder;
 import io.stowage.codecs.RemoveChunksEncoder;
 import io.stowage.codecs.RemoveEmEncoder;
@@ -53,11 +52,7 @@ import io.stowage.codecs.SetConfigEncoder;
 import io.stowage.codecs.SetLicenceEncoder;
 import io.stowage.codecs.SetMemberListEncoder;
 import io.stowage.codecs.SetPoolConfigEncoder;
-import io.stowage.codecs.SpaceQueryEncoder;
-import io.stowage.codecs.StateHashQueryEncoder;
 import io.stowage.codecs.StatusQueryEncoder;
-import io.stowage.codecs.TopologyQueryEncoder;
-import io.stowage.codecs.TroublesQueryEncoder;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.Protocol;
@@ -138,8 +133,9 @@ abstract sealed class OperatorCommands permits OperatorClient {
             return OfferCode.EMPTY_REQUEST;
         }
         final long correlationId = identity.nextCorrelationId();
-        final int length = request.finish(identity, correlationId, version, em, incarnation);
-        return send(correlationId, request.buffer(), 0, length);
+        final ItemizedRequest items = SpaceAccess.INSTANCE.itemsOf(request);
+        final int length = items.finish(identity, correlationId, version, em, incarnation);
+        return send(correlationId, items.buffer(), 0, length);
     }
 
     /**
@@ -641,18 +637,6 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Queries one page of the space accounting for each chunk and tier.
-     *
-     * @param chunk a chunk id, or 0 for all chunks.
-     * @param after the {@code next()} value of the previous page, or 0 for the first page.
-     * @param pageSize the maximum number of entries, or 0 for as many as fit.
-     * @return the correlation id, or a negative {@link OfferCode}.
-     */
-    public long querySpace(final int chunk, final int after, final int pageSize) {
-        return send(begin(new SpaceQueryEncoder()).chunk(chunk).after(after).pageSize(pageSize));
-    }
-
-    /**
      * Queries one page of the chunks.
      *
      * @param after the {@code next()} value of the previous page, or 0 for the first page.
@@ -675,17 +659,6 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Queries one page of the extent managers.
-     *
-     * @param after the {@code next()} value of the previous page, or 0 for the first page.
-     * @param pageSize the maximum number of entries, or 0 for as many as fit.
-     * @return the correlation id, or a negative {@link OfferCode}.
-     */
-    public long queryEms(final int after, final int pageSize) {
-        return send(begin(new EmsQueryEncoder()).after(after).pageSize(pageSize));
-    }
-
-    /**
      * Queries one page of the storage pools.
      *
      * @param after the {@code next()} value of the previous page, or 0 for the first page.
@@ -694,17 +667,6 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long queryPools(final int after, final int pageSize) {
         return send(begin(new PoolsQueryEncoder()).after(after).pageSize(pageSize));
-    }
-
-    /**
-     * Queries one page of the zones, racks and bricks.
-     *
-     * @param after the {@code next()} value of the previous page, or 0 for the first page.
-     * @param pageSize the maximum number of entries, or 0 for as many as fit.
-     * @return the correlation id, or a negative {@link OfferCode}.
-     */
-    public long queryTopology(final int after, final int pageSize) {
-        return send(begin(new TopologyQueryEncoder()).after(after).pageSize(pageSize));
     }
 
     /**
@@ -717,15 +679,6 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Queries the hash of the server's whole replicated state.
-     *
-     * @return the correlation id, or a negative {@link OfferCode}.
-     */
-    public long queryStateHash() {
-        return send(begin(new StateHashQueryEncoder()));
-    }
-
-    /**
      * Queries the cluster-wide settings.
      *
      * @return the correlation id, or a negative {@link OfferCode}.
@@ -735,8 +688,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Queries one page of the settings that pools override. A server before version 0.8 has none, and refuses the
-     * query with {@code UNKNOWN_TEMPLATE}.
+     * Queries one page of the settings that pools override.
      *
      * @param after the {@code next()} value of the previous page, or 0 for the first page.
      * @param pageSize the maximum number of entries, or 0 for as many as fit.
@@ -765,25 +717,6 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Queries the faults of chunks and extent managers that need an operator's attention.
-     *
-     * @return the correlation id, or a negative {@link OfferCode}.
-     */
-    public long queryTroubles() {
-        return send(begin(new TroublesQueryEncoder()));
-    }
-
-    /**
-     * Queries what draining a chunk would require, without starting the drain.
-     *
-     * @param chunk the chunk id.
-     * @return the correlation id, or a negative {@link OfferCode}.
-     */
-    public long queryRemoval(final int chunk) {
-        return send(begin(new RemovalQueryEncoder()).chunk(chunk));
-    }
-
-    /**
      * Queries the outstanding reservations of an extent manager.
      *
      * @param em the extent manager's id.
@@ -791,18 +724,6 @@ abstract sealed class OperatorCommands permits OperatorClient {
      */
     public long queryReservations(final int em) {
         return send(begin(new ReservationsQueryEncoder()).em(em));
-    }
-
-    /**
-     * Queries one page of the rebuild headroom: which failures each pool has enough free space to rebuild from, and how
-     * much space is set aside for that.
-     *
-     * @param after the {@code next()} value of the previous page, or 0 for the first page.
-     * @param pageSize the maximum number of entries, or 0 for as many as fit.
-     * @return the correlation id, or a negative {@link OfferCode}.
-     */
-    public long queryHeadroom(final int after, final int pageSize) {
-        return send(begin(new HeadroomQueryEncoder()).after(after).pageSize(pageSize));
     }
 
     /** Starts encoding a message: zeroes its fields, and writes this operator's header with a new correlation id. */

@@ -2,22 +2,16 @@ package io.stowage.client;
 
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.ConfigReplyDecoder;
-import io.stowage.codecs.EmsReplyDecoder;
-import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.LicenceReplyDecoder;
 import io.stowage.codecs.MemberListReplyDecoder;
 import io.stowage.codecs.NodesReplyDecoder;
 import io.stowage.codecs.PoolConfigReplyDecoder;
 import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.Reason;
-import io.stowage.codecs.RemovalReplyDecoder;
 import io.stowage.codecs.ReservationsReplyDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.SpaceReplyDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
-import io.stowage.codecs.TopologyReplyDecoder;
-import io.stowage.codecs.TroublesReplyDecoder;
 import org.agrona.DirectBuffer;
 
 /**
@@ -76,14 +70,6 @@ public interface OperatorListener {
     default void onUnknown(final long correlationId) {}
 
     /**
-     * Called with the space accounting for each chunk and tier.
-     *
-     * @param correlationId the id of the query.
-     * @param reply one page of the result.
-     */
-    default void onSpace(final long correlationId, final SpaceReplyDecoder reply) {}
-
-    /**
      * Called with the reply to a query for chunks.
      *
      * @param correlationId the id of the query.
@@ -100,14 +86,6 @@ public interface OperatorListener {
     default void onNodes(final long correlationId, final NodesReplyDecoder reply) {}
 
     /**
-     * Called with the reply to a query for extent managers.
-     *
-     * @param correlationId the id of the query.
-     * @param reply one page of the result.
-     */
-    default void onEms(final long correlationId, final EmsReplyDecoder reply) {}
-
-    /**
      * Called with the reply to a query for pools.
      *
      * @param correlationId the id of the query.
@@ -116,29 +94,12 @@ public interface OperatorListener {
     default void onPools(final long correlationId, final PoolsReplyDecoder reply) {}
 
     /**
-     * Called with the reply to a query for zones, racks and bricks.
-     *
-     * @param correlationId the id of the query.
-     * @param reply one page of the result.
-     */
-    default void onTopology(final long correlationId, final TopologyReplyDecoder reply) {}
-
-    /**
      * Called with the cluster's health and totals.
      *
      * @param correlationId the id of the query.
      * @param reply the complete status.
      */
     default void onStatus(final long correlationId, final StatusReplyDecoder reply) {}
-
-    /**
-     * Called with the hash of the server's whole replicated state.
-     *
-     * @param correlationId the id of the query.
-     * @param hash the state hash.
-     * @param position the log position at which the hash was computed.
-     */
-    default void onStateHash(final long correlationId, final long hash, final long position) {}
 
     /**
      * Called with the cluster-wide settings.
@@ -173,36 +134,12 @@ public interface OperatorListener {
     default void onMemberList(final long correlationId, final MemberListReplyDecoder reply) {}
 
     /**
-     * Called with the faults of chunks and extent managers that need an operator's attention.
-     *
-     * @param correlationId the id of the query.
-     * @param reply all current faults.
-     */
-    default void onTroubles(final long correlationId, final TroublesReplyDecoder reply) {}
-
-    /**
-     * Called with the rebuild headroom of the pools: which failures they have enough free space to rebuild from.
-     *
-     * @param correlationId the id of the query.
-     * @param reply one page of the result.
-     */
-    default void onHeadroom(final long correlationId, final HeadroomReplyDecoder reply) {}
-
-    /**
      * Called with the outstanding reservations of an extent manager.
      *
      * @param correlationId the id of the query.
      * @param reply the reservations, grouped by space version.
      */
     default void onReservations(final long correlationId, final ReservationsReplyDecoder reply) {}
-
-    /**
-     * Called with the reply to a query about what draining a chunk would require.
-     *
-     * @param correlationId the id of the query.
-     * @param reply the data to move, and whether the other chunks can take it.
-     */
-    default void onRemoval(final long correlationId, final RemovalReplyDecoder reply) {}
 
     /**
      * Called with the chunks that were reserved on behalf of an extent manager.

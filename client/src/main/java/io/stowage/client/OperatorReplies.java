@@ -1,12 +1,10 @@
 package io.stowage.client;
 
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.ConfigReplyDecoder;
-import io.stowage.codecs.EmsReplyDecoder;
-import io.stowage.codecs.HeadroomReplyDecoder;
 import io.stowage.codecs.LicenceReplyDecoder;
 import io.stowage.codecs.MaintenanceChangedDecoder;
 import io.stowage.codecs.MemberListReplyDecoder;
@@ -17,17 +15,12 @@ import io.stowage.codecs.PoolReplyDecoder;
 import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.RegisterChunkReplyDecoder;
 import io.stowage.codecs.RegisterNodeReplyDecoder;
-import io.stowage.codecs.RemovalReplyDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ReservationsReplyDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
-import io.stowage.codecs.SpaceReplyDecoder;
-import io.stowage.codecs.StateHashReplyDecoder;
 import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.TopologyChangedDecoder;
-import io.stowage.codecs.TopologyReplyDecoder;
 import io.stowage.codecs.TopologyStableDecoder;
-import io.stowage.codecs.TroublesReplyDecoder;
 import io.stowage.codecs.wire.Templates;
 import org.agrona.DirectBuffer;
 
@@ -47,22 +40,15 @@ final class OperatorReplies {
     private final RegisterChunkReplyDecoder registerChunk = new RegisterChunkReplyDecoder();
     private final PoolReplyDecoder pool = new PoolReplyDecoder();
     private final ReserveForAllocationReplyDecoder reserved = new ReserveForAllocationReplyDecoder();
-    private final StateHashReplyDecoder stateHash = new StateHashReplyDecoder();
-    private final SpaceReplyDecoder space = new SpaceReplyDecoder();
     private final ChunksReplyDecoder chunks = new ChunksReplyDecoder();
     private final NodesReplyDecoder nodes = new NodesReplyDecoder();
-    private final EmsReplyDecoder ems = new EmsReplyDecoder();
     private final PoolsReplyDecoder pools = new PoolsReplyDecoder();
-    private final TopologyReplyDecoder topology = new TopologyReplyDecoder();
     private final StatusReplyDecoder status = new StatusReplyDecoder();
     private final ConfigReplyDecoder config = new ConfigReplyDecoder();
     private final PoolConfigReplyDecoder poolConfig = new PoolConfigReplyDecoder();
-    private final HeadroomReplyDecoder headroom = new HeadroomReplyDecoder();
     private final LicenceReplyDecoder licence = new LicenceReplyDecoder();
     private final MemberListReplyDecoder memberList = new MemberListReplyDecoder();
-    private final TroublesReplyDecoder faults = new TroublesReplyDecoder();
     private final ReservationsReplyDecoder reservations = new ReservationsReplyDecoder();
-    private final RemovalReplyDecoder removal = new RemovalReplyDecoder();
     private final TopologyChangedDecoder changed = new TopologyChangedDecoder();
     private final TopologyStableDecoder stable = new TopologyStableDecoder();
     private final MaintenanceChangedDecoder maintenance = new MaintenanceChangedDecoder();
@@ -135,23 +121,12 @@ final class OperatorReplies {
             }
             case ReserveForAllocationReplyDecoder.TEMPLATE_ID ->
                 listener.onReserved(correlationId, reserved.wrapAndApplyHeader(frame, offset, head));
-            case StateHashReplyDecoder.TEMPLATE_ID -> {
-                stateHash.wrapAndApplyHeader(frame, offset, head);
-                final long position = stateHash.header().position();
-                listener.onStateHash(correlationId, stateHash.hash(), position);
-            }
-            case SpaceReplyDecoder.TEMPLATE_ID ->
-                listener.onSpace(correlationId, space.wrapAndApplyHeader(frame, offset, head));
             case ChunksReplyDecoder.TEMPLATE_ID ->
                 listener.onChunks(correlationId, chunks.wrapAndApplyHeader(frame, offset, head));
             case NodesReplyDecoder.TEMPLATE_ID ->
                 listener.onNodes(correlationId, nodes.wrapAndApplyHeader(frame, offset, head));
-            case EmsReplyDecoder.TEMPLATE_ID ->
-                listener.onEms(correlationId, ems.wrapAndApplyHeader(frame, offset, head));
             case PoolsReplyDecoder.TEMPLATE_ID ->
                 listener.onPools(correlationId, pools.wrapAndApplyHeader(frame, offset, head));
-            case TopologyReplyDecoder.TEMPLATE_ID ->
-                listener.onTopology(correlationId, topology.wrapAndApplyHeader(frame, offset, head));
             case StatusReplyDecoder.TEMPLATE_ID ->
                 listener.onStatus(correlationId, status.wrapAndApplyHeader(frame, offset, head));
             case ConfigReplyDecoder.TEMPLATE_ID ->
@@ -162,14 +137,8 @@ final class OperatorReplies {
                 listener.onLicence(correlationId, licence.wrapAndApplyHeader(frame, offset, head));
             case MemberListReplyDecoder.TEMPLATE_ID ->
                 listener.onMemberList(correlationId, memberList.wrapAndApplyHeader(frame, offset, head));
-            case TroublesReplyDecoder.TEMPLATE_ID ->
-                listener.onTroubles(correlationId, faults.wrapAndApplyHeader(frame, offset, head));
-            case HeadroomReplyDecoder.TEMPLATE_ID ->
-                listener.onHeadroom(correlationId, headroom.wrapAndApplyHeader(frame, offset, head));
             case ReservationsReplyDecoder.TEMPLATE_ID ->
                 listener.onReservations(correlationId, reservations.wrapAndApplyHeader(frame, offset, head));
-            case RemovalReplyDecoder.TEMPLATE_ID ->
-                listener.onRemoval(correlationId, removal.wrapAndApplyHeader(frame, offset, head));
             default -> {
                 header.wrap(frame, offset + MessageHeaderDecoder.ENCODED_LENGTH);
                 notifyReply(correlationId, header, 0, 0, 0);

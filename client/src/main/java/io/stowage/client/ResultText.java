@@ -1,6 +1,5 @@
 package io.stowage.client;
 
-import io.stowage.client.frame.OfferCode;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.SurvivalRule;
@@ -32,16 +31,6 @@ public final class ResultText {
         return reason == Reason.NONE || reason == Reason.NULL_VAL || reason == Reason.SBE_UNKNOWN
                 ? ofResult(result)
                 : ofReason(reason, expected, found);
-    }
-
-    /**
-     * Returns the message for a request that could not be sent.
-     *
-     * @param code a negative {@link OfferCode}.
-     * @return a one-line message.
-     */
-    public static String ofCode(final long code) {
-        return OfferCode.text(code);
     }
 
     /**
@@ -218,7 +207,6 @@ public final class ResultText {
             case ALREADY_REMOVING -> "the chunk is already being removed; wait, or cancel the removal";
             case NOT_REMOVING -> "the chunk is not being removed; start its removal first";
             case SEGMENTS_LEFT -> found + " segments are still there; wait until they are moved away";
-            // Printed in plain bytes, because the scenarios of released versions expect this exact text.
             case RESERVATIONS_LEFT ->
                 found + " bytes are still reserved there; wait until the extent managers have reported";
             case CAPABILITY_IN_USE ->

@@ -4,7 +4,6 @@ import io.aeron.Aeron;
 import io.stowage.client.internal.driver.JvmOptions;
 import io.stowage.client.internal.session.SessionResources;
 import io.stowage.client.internal.settings.SessionSettings;
-import io.stowage.client.internal.tls.StandbyPool;
 import io.stowage.codecs.Role;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -17,7 +16,7 @@ import org.agrona.concurrent.NanoClock;
  * The settings of a session, with fluent setters: the server's address, the client's identity and credentials, and
  * timeouts.
  *
- * <p>Use each context for one client only; that client calls {@link #conclude}. Closing the context closes the Aeron
+ * <p>Use each context for one client only. Closing the context closes the Aeron
  * client only if the context created it.
  */
 public final class SessionContext implements AutoCloseable {
@@ -62,7 +61,7 @@ public final class SessionContext implements AutoCloseable {
 
     /**
      * Returns the Aeron client. Throws {@link IllegalStateException} if the application supplied none and
-     * {@link #conclude} has not created one.
+     * no client has created one yet.
      *
      * @return the supplied client, or the one that this context created.
      */
@@ -228,19 +227,6 @@ public final class SessionContext implements AutoCloseable {
     }
 
     /**
-     * Sets the secret that authenticates the client's role. The secret itself is never sent.
-     *
-     * @param bytes the secret; empty (the default) for none.
-     * @return this context.
-     * @apiNote Superseded by {@link #secretsFile} and {@link #secretSupplier}, with which a secret can be rotated
-     *     without a restart.
-     */
-    public SessionContext secret(final byte[] bytes) {
-        settings.secret(bytes);
-        return this;
-    }
-
-    /**
      * Sets a supplier of the role's secret. It is called for each new session, so the secret can be rotated without a
      * restart.
      *
@@ -273,9 +259,8 @@ public final class SessionContext implements AutoCloseable {
      * @return this context.
      */
     public SessionContext tls(final TlsConnector connector) {
-        // Released versions take null for the default.
-        settings.tls(connector == null ? null : connector.connections());
-        resources.standbyPool(connector == null ? new StandbyPool() : connector.standbys());
+        settings.tls(connector.connections());
+        resources.standbyPool(connector.standbys());
         return this;
     }
 
@@ -393,18 +378,6 @@ public final class SessionContext implements AutoCloseable {
     /** {@return the handler for errors that cannot be thrown to a caller} */
     public ErrorHandler errorHandler() {
         return settings.errorHandler();
-    }
-
-    /**
-     * Validates the settings, and creates an Aeron client if the channel needs one and none was supplied. The SDK's
-     * clients call this themselves; it may be called only once.
-     *
-     * @return this context.
-     * @throws StowageException if a setting is not valid, or the media driver cannot be reached.
-     */
-    public SessionContext conclude() {
-        resources.conclude(null);
-        return this;
     }
 
     /** Closes the Aeron client and the media driver, if this context created them. Idempotent. */

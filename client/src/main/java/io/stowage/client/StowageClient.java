@@ -2,12 +2,9 @@ package io.stowage.client;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
-import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.internal.session.ConnectAttempt;
 import io.stowage.client.internal.session.OpenSession;
-import io.stowage.client.internal.settings.Deadline;
-import io.stowage.client.internal.tls.Standbys;
 import java.util.UUID;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -24,7 +21,7 @@ import org.agrona.concurrent.IdleStrategy;
  * {@link #leaderMember} returns the new leader; frames that were offered earlier and not answered may or may not have
  * arrived. The session is lost if no leader is found in time.
  */
-public final class StowageClient implements FrameSink, AutoCloseable {
+public final class StowageClient implements AutoCloseable {
     /** The state of a session. */
     public enum State {
         /** The session is open. */
@@ -51,14 +48,14 @@ public final class StowageClient implements FrameSink, AutoCloseable {
      * @throws StowageException if the connection is refused or times out; the message gives the cause and the remedy.
      */
     public static StowageClient connect(final SessionContext context) {
-        final AsyncConnect connect = asyncConnect(context);
+        final ConnectAttempt connect = ConnectAttempt.ofSingleSession(context.resources());
         final IdleStrategy idle = context.idleStrategy();
         idle.reset();
         try {
             while (true) {
-                final StowageClient client = connect.poll();
-                if (client != null) {
-                    return client;
+                final OpenSession session = connect.poll();
+                if (session != null) {
+                    return new StowageClient(session);
                 }
                 idle.idle();
             }
@@ -69,19 +66,6 @@ public final class StowageClient implements FrameSink, AutoCloseable {
     }
 
     /**
-     * Starts opening a session without waiting for the server. May wait for the media driver.
-     *
-     * @param context a context that has not been used before.
-     * @return the connection attempt; poll it until it returns the session.
-     */
-    public static AsyncConnect asyncConnect(final SessionContext context) {
-        final Deadline deadline = Deadline.after(context.settings(), context.connectTimeoutNs());
-        context.resources().conclude(deadline);
-        return new AsyncConnect(new ConnectAttempt(
-                context.resources(), context.settings().newIdentity(), Standbys.NONE, true, deadline));
-    }
-
-    /**
      * Offers a frame to the server. The frame is copied, so the buffer can be reused.
      *
      * @param frame the buffer that contains the frame.
@@ -89,12 +73,11 @@ public final class StowageClient implements FrameSink, AutoCloseable {
      * @param length the length of the frame, in bytes.
      * @return a positive value if the frame was accepted, otherwise an {@link OfferCode}.
      */
-    @Override
     public long offer(final DirectBuffer frame, final int offset, final int length) {
         return session.offer(frame, offset, length);
     }
 
-    @Override
+    /** {@return the length of the longest frame that can be offered, in bytes} */
     public int maxFrameLength() {
         return session.maxFrameLength();
     }

@@ -28,8 +28,7 @@
  * }</pre>
  *
  * <p>The clients are driven by the caller's duty cycle and are not thread-safe. Only the {@code connect} methods and
- * the {@code blocking} package block. The protocol logic is in the packages {@code space} and {@code chunk}, which
- * depend on neither Aeron nor a clock.
+ * the {@code blocking} package block.
  */
 @NullMarked
 package io.stowage.client;

@@ -40,7 +40,7 @@ class AddressCacheTest {
 
         answer = null;
         refreshUntil(() -> lookups.get() > 2);
-        assertThat(cache.isFailing(HOST)).isTrue();
+        assertThat(names.isFailing(HOST)).isTrue();
         assertThat(resolve()).isEqualTo(FIRST);
 
         answer = MOVED;
@@ -52,7 +52,7 @@ class AddressCacheTest {
         assertThat(resolve()).isEqualTo(FIRST);
 
         hangs = true;
-        refreshUntil(() -> lookups.get() > 1 && cache.isFailing(HOST));
+        refreshUntil(() -> lookups.get() > 1 && names.isFailing(HOST));
 
         assertThat(resolve()).isEqualTo(FIRST);
         assertThat(names.lookUp(InetSocketAddress.createUnresolved(HOST, 1))
@@ -76,8 +76,8 @@ class AddressCacheTest {
     @Test
     void shouldUseAStoredAddressOnlyUntilALookupSucceeds() {
         hangs = true;
-        assertThat(cache.address(HOST, 1)).isNull();
-        cache.seed(HOST, MOVED);
+        assertThat(names.address(HOST, 1)).isNull();
+        names.seed(HOST, MOVED);
         assertThat(resolve()).isEqualTo(MOVED);
 
         end.complete(true);
@@ -87,8 +87,8 @@ class AddressCacheTest {
 
     @Test
     void shouldNotLookUpLiteralAddresses() {
-        assertThat(cache.address("127.0.0.3", 0)).isEqualTo(MOVED);
-        assertThat(cache.address("[::1]", 0)).isEqualTo(InetAddress.ofLiteral("::1"));
+        assertThat(names.address("127.0.0.3", 0)).isEqualTo(MOVED);
+        assertThat(names.address("[::1]", 0)).isEqualTo(InetAddress.ofLiteral("::1"));
         assertThat(lookups).hasValue(0);
     }
 

@@ -50,13 +50,12 @@ class ClientArchitectureTest {
         assertThat(violations).isEmpty();
     }
 
-    /** The released signatures of the two exceptions name each other. */
     @Test
     void shouldHaveNoCycleOfClasses() {
         assertThat(Stream.concat(apiClasses(), internalClasses())
                         .filter(type -> reachableFrom(type).contains(type))
                         .map(JavaClass::getSimpleName))
-                .containsOnly("AsyncConnect", "StowageClient");
+                .isEmpty();
     }
 
     @Test
@@ -64,7 +63,7 @@ class ClientArchitectureTest {
         assertThat(apiClasses()
                         .filter(type -> !type.getModifiers().contains(JavaModifier.PUBLIC))
                         .map(JavaClass::getSimpleName))
-                .containsOnly("OperatorCommands", "OperatorReplies", "package-info");
+                .containsOnly("ClientBridge", "OperatorCommands", "OperatorReplies", "package-info");
     }
 
     private static List<String> documentedOrder() throws IOException {

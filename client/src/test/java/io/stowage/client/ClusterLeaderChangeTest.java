@@ -12,6 +12,8 @@ import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.client.clustered.TestCluster;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.access.AsyncConnect;
+import io.stowage.client.internal.address.NameCache;
 import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
@@ -253,7 +255,7 @@ class ClusterLeaderChangeTest {
     @Test
     void shouldConnectByTheLastKnownAddressWhileDnsFails() {
         // ScriptedNames fails every look-up of this name.
-        AddressCache.shared().seed("remembered.test", InetAddress.getLoopbackAddress());
+        NameCache.shared().seed("remembered.test", InetAddress.getLoopbackAddress());
         final SessionContext context = new SessionContext()
                 .embeddedDriver(true)
                 .channel(cluster.channel().replace("localhost", "remembered.test"))
@@ -315,7 +317,7 @@ class ClusterLeaderChangeTest {
                         .addSubscription(
                                 "aeron:udp?endpoint=localhost:" + port,
                                 AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT);
-                AsyncConnect connect = StowageClient.asyncConnect(session()
+                AsyncConnect connect = new AsyncConnect(session()
                         .channel("cluster:0=localhost:" + port + ",1=" + cluster.ingressEndpoint(1) + ",2="
                                 + cluster.ingressEndpoint(2)))) {
             final List<StowageClient> opened = new ArrayList<>();

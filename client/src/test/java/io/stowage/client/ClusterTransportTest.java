@@ -8,6 +8,8 @@ import io.aeron.cluster.client.AeronCluster;
 import io.stowage.client.clustered.TestCluster;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.access.AsyncConnect;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
@@ -98,7 +100,7 @@ class ClusterTransportTest {
 
         // when
         try (StowageClient client = StowageClient.connect(
-                context().role(Role.EXTENT_MANAGER).senderId(7).incarnation(3).secret(SECRET))) {
+                context().role(Role.EXTENT_MANAGER).senderId(7).incarnation(3).secretSupplier(SECRET::clone))) {
             // then
             assertThat(client.clusterId()).isEqualTo(TestCluster.ID);
             assertThat(client.state()).isEqualTo(StowageClient.State.OPEN);
@@ -112,7 +114,7 @@ class ClusterTransportTest {
     @Test
     void shouldReportAWrongSecret() {
         cluster.secret(SECRET).start();
-        assertThatThrownBy(() -> StowageClient.connect(context().secret(new byte[] {1, 2, 3})))
+        assertThatThrownBy(() -> StowageClient.connect(context().secretSupplier(() -> new byte[] {1, 2, 3})))
                 .isInstanceOf(StowageException.class)
                 .hasMessage(
                         "the cluster refused the session: the proof does not match the secret of the role; check the "
@@ -165,7 +167,7 @@ class ClusterTransportTest {
                 .addSubscription(
                         "aeron:udp?endpoint=" + cluster.ingressEndpoint(0),
                         AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT);
-        try (AsyncConnect connect = StowageClient.asyncConnect(context())) {
+        try (AsyncConnect connect = new AsyncConnect(context())) {
             waiter.until("the member is asked", () -> {
                 assertThat(connect.poll()).isNull();
                 return connect.state() == ConnectState.AWAIT_CHALLENGE;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.aeron.CncFileDescriptor;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.chunk.ChunkRegistration;
+import io.stowage.client.internal.access.AsyncConnect;
+import io.stowage.client.internal.address.ServerChannel;
 import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.ScriptedNames;
 import io.stowage.client.scripted.ScriptedServer;
@@ -172,7 +174,7 @@ class ConnectTimeoutTest {
             final SessionContext context = context(() -> {}, () -> false)
                     .role(Role.CHUNK)
                     .channel(channel.formatted(unresponsive.getLocalPort()));
-            try (AsyncConnect connect = StowageClient.asyncConnect(context)) {
+            try (AsyncConnect connect = new AsyncConnect(context)) {
                 if (!ServerChannel.isDatagram(channel)) {
                     final Future<String> lookup = context.settings().findResponseChannel();
                     new PollingWaiter(() -> {}).until("the name is known", lookup::isDone);

@@ -10,11 +10,12 @@ import io.stowage.client.scripted.ScriptedServer;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
 import io.stowage.client.scripted.TestDriver;
-import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ExtentState;
-import io.stowage.client.space.RepositionRequest;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.client.space.internal.ManagerListener;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.EmHeartbeatDecoder;
@@ -58,7 +59,7 @@ class ExtentManagerClientTest {
     private boolean dropsReplies;
     private long lastVersion;
 
-    private final class Listener implements ExtentListener {
+    private final class Listener implements ManagerListener {
         @Override
         public ReserveAction onReserved(
                 final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
@@ -175,9 +176,10 @@ class ExtentManagerClientTest {
             // when
             final RepositionRequest request =
                     new RepositionRequest().item(THICK, 3).source(1).source(2);
-            assertThat(client.reserveForReposition(request)).isPositive();
+            final ManagerProtocol protocol = ManagerProtocol.of(client.protocol());
+            assertThat(protocol.reserveReposition(request, System.nanoTime())).isPositive();
             pollUntil(client, "reposition v2");
-            client.endReposition(2, 4, THICK, 256L << 20, true);
+            protocol.endReposition(2, 4, THICK, 256L << 20, true);
             client.reportSpace();
             pollUntil(client, "reported v3 rows 4");
             client.removeSegments(2, 3, THICK, 1, 256L << 20);

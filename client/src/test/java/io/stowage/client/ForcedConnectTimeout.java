@@ -1,5 +1,7 @@
 package io.stowage.client;
 
+import io.stowage.client.internal.access.AsyncConnect;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.client.scripted.PollingWaiter;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -15,7 +17,7 @@ final class ForcedConnectTimeout {
      */
     static void at(final ConnectState step, final SessionContext context, final PollingWaiter waiter) {
         final AtomicLong clock = new AtomicLong();
-        try (AsyncConnect connect = StowageClient.asyncConnect(context.nanoClock(clock::get))) {
+        try (AsyncConnect connect = new AsyncConnect(context.nanoClock(clock::get))) {
             waiter.until("the attempt ends at " + step, () -> {
                 if (connect.state() == step) {
                     clock.set(context.connectTimeoutNs());

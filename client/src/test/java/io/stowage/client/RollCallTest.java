@@ -3,6 +3,8 @@ package io.stowage.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.clustered.TestCluster;
+import io.stowage.client.internal.access.MemberAnswer;
+import io.stowage.client.internal.access.RollCall;
 import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.TestDriver;
 import io.stowage.codecs.wire.HostPort;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.access.AsyncConnect;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.client.internal.transport.RestartProbe;
 import io.stowage.client.scripted.PollingWaiter;
 import io.stowage.client.scripted.ScriptedServer;
@@ -70,7 +72,7 @@ class StowageClientTest {
 
         // when
         try (StowageClient client = StowageClient.connect(
-                context().role(Role.EXTENT_MANAGER).senderId(7).incarnation(3).secret(SECRET))) {
+                context().role(Role.EXTENT_MANAGER).senderId(7).incarnation(3).secretSupplier(SECRET::clone))) {
             // then
             assertThat(client.clusterId()).isEqualTo(server.cluster());
             assertThat(client.state()).isEqualTo(StowageClient.State.OPEN);
@@ -133,7 +135,7 @@ class StowageClientTest {
     @Test
     void shouldPassThroughTheDocumentedStates() {
         final Set<ConnectState> seen = EnumSet.noneOf(ConnectState.class);
-        final AsyncConnect connect = StowageClient.asyncConnect(context());
+        final AsyncConnect connect = new AsyncConnect(context());
         final AtomicReference<@Nullable StowageClient> client = new AtomicReference<>();
         waiter.until("connected", () -> {
             seen.add(connect.state());
@@ -159,7 +161,7 @@ class StowageClientTest {
     @Test
     void shouldReportAWrongSecret() {
         server.secret(SECRET);
-        assertThatThrownBy(() -> StowageClient.connect(context().secret(new byte[] {1, 2, 3})))
+        assertThatThrownBy(() -> StowageClient.connect(context().secretSupplier(() -> new byte[] {1, 2, 3})))
                 .isInstanceOf(StowageException.class)
                 .hasMessage(
                         "the server refused the session: the proof does not match the secret of the role; check the "
@@ -200,7 +202,8 @@ class StowageClientTest {
                         + " has no secret for OPERATOR; 'stowage init' writes a file for each kind of machine");
 
         // when a later explicit secret overrides the file
-        StowageClient.connect(context().secretsFile(file).secret(SECRET)).close();
+        StowageClient.connect(context().secretsFile(file).secretSupplier(SECRET::clone))
+                .close();
         assertThat(server.opened()).hasSize(1);
     }
 
@@ -273,7 +276,7 @@ class StowageClientTest {
     void shouldResendALostConnectRequest() {
         // given
         server.mute(true);
-        final AsyncConnect connect = StowageClient.asyncConnect(context());
+        final AsyncConnect connect = new AsyncConnect(context());
         waiter.until("the request is lost", () -> {
             assertThat(connect.poll()).isNull();
             return server.ignoredFrames() > 0;
@@ -390,18 +393,22 @@ class StowageClientTest {
 
     @Test
     void shouldRejectInvalidSettings() {
-        assertThatThrownBy(() -> context().channel("carrier:pigeon").conclude())
+        assertThatThrownBy(() -> context().channel("carrier:pigeon").resources().conclude(null))
                 .hasMessage(
                         "'carrier:pigeon' is not an Aeron channel; write aeron:ipc or aeron:udp?endpoint=host:5707, or "
                                 + "cluster:0=host0:5710,1=host1:5710,2=host2:5710");
-        assertThatThrownBy(() -> context().role(Role.EXTENT_MANAGER).conclude())
+        assertThatThrownBy(() -> context().role(Role.EXTENT_MANAGER).resources().conclude(null))
                 .hasMessage("an extent manager needs an id; set a positive senderId");
-        assertThatThrownBy(() -> context().role(Role.CHUNK).conclude())
+        assertThatThrownBy(() -> context().role(Role.CHUNK).resources().conclude(null))
                 .hasMessage(
                         "an extent manager or chunk needs an incarnation; set a positive one and increase it at each restart");
-        final SessionContext used = context().conclude();
-        assertThatThrownBy(used::conclude).hasMessage("the context was already used; create a new one for each client");
-        assertThat(used.secret(SECRET).toString()).contains("hasSecret=true").doesNotContain("not told");
+        final SessionContext used = context();
+        used.resources().conclude(null);
+        assertThatThrownBy(() -> used.resources().conclude(null))
+                .hasMessage("the context was already used; create a new one for each client");
+        assertThat(used.secretSupplier(SECRET::clone).toString())
+                .contains("hasSecret=true")
+                .doesNotContain("not told");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Role;
@@ -210,7 +211,8 @@ class ExamplesTest {
         try (BlockingOperator operator = operator()) {
             await(
                     "the feature level is the newest",
-                    () -> operator.rules().level() == operator.rules().newestLevel());
+                    () -> new ClusterQueries(operator).rules().level()
+                            == new ClusterQueries(operator).rules().newestLevel());
             operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 200).orThrow();
             final int old =
                     operator.registerNode("10.0.0.1", "old", "z1", "r1", "").id();
@@ -262,7 +264,7 @@ class ExamplesTest {
         return BlockingOperator.connect(
                 new SessionContext()
                         .aeronDirectoryName(server().aeronDirectoryName())
-                        .secret(secret == null ? new byte[0] : secret),
+                        .secretSupplier((secret == null ? new byte[0] : secret)::clone),
                 TIMEOUT_NS);
     }
 

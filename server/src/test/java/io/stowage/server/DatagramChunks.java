@@ -30,7 +30,7 @@ public final class DatagramChunks implements AutoCloseable {
 
     /** Adds a chunk that starts connecting to the channel with the given secret. */
     public ChunkClient add(final String channel, final byte[] secret) {
-        return add(new SessionContext().channel(channel).secret(secret));
+        return add(new SessionContext().channel(channel).secretSupplier(secret::clone));
     }
 
     /** Adds a chunk that starts connecting with the given session settings, which may name any kind of channel. */

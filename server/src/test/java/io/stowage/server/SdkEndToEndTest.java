@@ -13,10 +13,12 @@ import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.client.space.ExtentListener;
-import io.stowage.client.space.RepositionRequest;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.client.space.internal.ManagerListener;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.MigrateStrategy;
@@ -245,22 +247,23 @@ class SdkEndToEndTest {
                         .segmentBytes(SEGMENT_BYTES)
                         .source(extent.chunks.get(1))
                         .source(extent.chunks.get(2));
-                await(() -> em.reserveForReposition(move) > 0, "the reposition was not taken");
+                final ManagerProtocol protocol = ManagerProtocol.of(em.protocol());
+                await(() -> protocol.reserveReposition(move, System.nanoTime()) > 0, "the reposition was not taken");
                 await(() -> extent.destination != 0, "the reposition was not answered");
                 assertThat(row(operator, extent.destination).thickRx()).isEqualTo(SEGMENT_BYTES);
                 em.reportSpace();
                 await(() -> !em.protocol().isReporting(), "the report did not arrive");
                 final long reports = extent.reports;
-                em.endReposition(0, extent.destination, THICK, SEGMENT_BYTES, true);
+                protocol.endReposition(0, extent.destination, THICK, SEGMENT_BYTES, true);
                 em.removeSegments(0, from, THICK, 1, SEGMENT_BYTES);
-                await(() -> em.protocol().pendingDeltas() == 0, "the deltas were not answered");
+                await(() -> protocol.pendingDeltas() == 0, "the deltas were not answered");
 
                 // then: the deltas update the accounting without a full report
                 assertThat(row(operator, from).allocated()).isZero();
                 assertThat(row(operator, extent.destination).thick()).isEqualTo(SEGMENT_BYTES);
                 assertThat(row(operator, extent.destination).thickRx()).isZero();
                 em.makeThin(0, extent.destination, THICK, 1, SEGMENT_BYTES);
-                await(() -> em.protocol().pendingDeltas() == 0, "the delta was not answered");
+                await(() -> protocol.pendingDeltas() == 0, "the delta was not answered");
                 assertThat(row(operator, extent.destination).thick()).isZero();
                 assertThat(row(operator, extent.destination).thinNominal()).isEqualTo(SEGMENT_BYTES);
                 assertThat(extent.reports).isEqualTo(reports);
@@ -278,7 +281,7 @@ class SdkEndToEndTest {
     }
 
     /** Records the callbacks of an extent manager that allocates one extent and moves one segment. */
-    private static final class OneExtent implements ExtentListener {
+    private static final class OneExtent implements ManagerListener {
         final List<Integer> chunks = new ArrayList<>();
         int destination;
         int reports;
@@ -358,7 +361,7 @@ class SdkEndToEndTest {
                 .role(role)
                 .senderId(sender)
                 .incarnation(1)
-                .secret(Objects.requireNonNull(secrets.of(role)));
+                .secretSupplier(Objects.requireNonNull(secrets.of(role))::clone);
     }
 
     private BlockingOperator operator(final String endpoint) {

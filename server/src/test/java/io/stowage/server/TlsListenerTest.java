@@ -13,6 +13,7 @@ import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.internal.access.AsyncConnect;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.BooleanType;
@@ -149,7 +150,7 @@ class TlsListenerTest {
         try (StandaloneServer dedicated = StandaloneServer.launch(context("abandoned", serverCertificate))) {
             final TlsListener listener = listenerOf(dedicated);
             for (int polls = 1; polls <= 20; polls++) {
-                try (var connect = StowageClient.asyncConnect(session(dedicated, Role.OPERATOR))) {
+                try (var connect = new AsyncConnect(session(dedicated, Role.OPERATOR))) {
                     StowageClient client = null;
                     for (int i = 0; i < polls && client == null; i++) {
                         client = connect.poll();
@@ -169,7 +170,7 @@ class TlsListenerTest {
 
     @Test
     void shouldRefuseWrongSecretAndRecordLockout() {
-        assertThatThrownBy(() -> operator(session(server, Role.OPERATOR).secret(secret(Role.CHUNK))))
+        assertThatThrownBy(() -> operator(session(server, Role.OPERATOR).secretSupplier(secret(Role.CHUNK)::clone)))
                 .isInstanceOfSatisfying(
                         StowageException.class,
                         refused -> assertThat(refused.reason()).isEqualTo(Reason.CREDENTIALS_WRONG));
@@ -523,7 +524,7 @@ class TlsListenerTest {
                 .tls(new TlsConnector(caOnly))
                 .role(role)
                 .incarnation(1)
-                .secret(secret(role))
+                .secretSupplier(secret(role)::clone)
                 .connectTimeoutNs(TIMEOUT_NS);
     }
 

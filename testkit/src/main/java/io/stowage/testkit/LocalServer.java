@@ -1,9 +1,9 @@
 package io.stowage.testkit;
 
-import io.stowage.client.InProcessServer;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.access.InProcessServer;
 import io.stowage.client.internal.inprocess.InProcessEndpoint;
 import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.ExtentKeeper;

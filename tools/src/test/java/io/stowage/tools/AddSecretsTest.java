@@ -138,7 +138,7 @@ class AddSecretsTest {
     }
 
     private static void connectWithoutASecret(final ServerConnection connection) {
-        StowageClient.connect(connection.newSession(Role.SERVICE_MANAGER).secret(new byte[0]))
+        StowageClient.connect(connection.newSession(Role.SERVICE_MANAGER).secretSupplier(() -> new byte[0]))
                 .close();
     }
 

@@ -3,6 +3,7 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.StopRequest;
+import io.stowage.client.blocking.internal.QuerySender;
 import io.stowage.codecs.StopMode;
 import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
@@ -180,8 +181,9 @@ class MayStopTest {
     }
 
     private int runningChecks() {
-        return Integer.bitCount(server.operate(operator -> operator.readChunks(row -> (int) row.stopping())).stream()
-                .reduce(0, (some, more) -> some | more));
+        return Integer.bitCount(
+                server.operate(operator -> new QuerySender(operator).readChunks(row -> (int) row.stopping())).stream()
+                        .reduce(0, (some, more) -> some | more));
     }
 
     private Cli.Result mayStop(final String... args) {

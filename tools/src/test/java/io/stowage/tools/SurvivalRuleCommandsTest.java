@@ -3,6 +3,7 @@ package io.stowage.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.internal.CapacityQueries;
 import io.stowage.server.health.DataSafety;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
@@ -228,7 +229,8 @@ class SurvivalRuleCommandsTest {
     }
 
     private long newBytes() {
-        return server.operate(operator -> operator.headroom().getFirst().newBytes());
+        return server.operate(
+                operator -> new CapacityQueries(operator).headroom().getFirst().newBytes());
     }
 
     private static String flat(final String text) {

@@ -11,6 +11,7 @@ import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
 import io.stowage.client.SessionContext;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
 import io.stowage.engine.state.FeatureLevel;
@@ -101,7 +102,7 @@ public final class LatencyBenchmark {
         operator.configure(ConfigKey.TOPOLOGY_STABLE_MS, 0).orThrow();
         operator.configure(ConfigKey.BALANCE_PERIOD_MS, BALANCE_PERIOD_MS).orThrow();
         final long deadlineNs = System.nanoTime() + OPERATOR_TIMEOUT_NS;
-        while (operator.rules().level() < FeatureLevel.NEWEST) {
+        while (new ClusterQueries(operator).rules().level() < FeatureLevel.NEWEST) {
             if (System.nanoTime() - deadlineNs >= 0) {
                 throw new BenchException("the feature level has not risen within a minute");
             }

@@ -2,7 +2,7 @@ package io.stowage.bench.load;
 
 import io.stowage.bench.harness.BenchException;
 import io.stowage.client.StowageClient;
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.engine.local.Commander;
 import java.util.UUID;

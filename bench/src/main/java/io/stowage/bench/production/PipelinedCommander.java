@@ -2,7 +2,7 @@ package io.stowage.bench.production;
 
 import io.stowage.bench.harness.BenchException;
 import io.stowage.client.StowageClient;
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ResultCode;

@@ -14,7 +14,8 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.ReservationRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.ReservationRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
 import java.util.HashMap;
@@ -151,9 +152,10 @@ final class StowageContender implements Contender {
                     onReply.run();
                 });
         try (BlockingOperator operator = operator()) {
-            final long segments = operator.reservations(extentManager).stream()
-                    .mapToLong(ReservationRow::segments)
-                    .sum();
+            final long segments = new ManagerQueries(operator)
+                    .reservations(extentManager).stream()
+                            .mapToLong(ReservationRow::segments)
+                            .sum();
             if (segments != result.extents() * Grants.REPLICAS) {
                 throw new BenchException(
                         result.extents() + " extents were granted, but " + segments + " segments are reserved");

@@ -1,10 +1,10 @@
 package io.stowage.bench.recover;
 
 import io.stowage.bench.fleet.BenchFleet;
-import io.stowage.client.InProcessServer;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.access.InProcessServer;
 import io.stowage.client.internal.inprocess.InProcessEndpoint;
 import io.stowage.codecs.Role;
 import io.stowage.engine.local.LocalEngine;

@@ -1,6 +1,6 @@
 package io.stowage.postgres;
 
-import io.stowage.client.sql.SqlDatabase;
+import io.stowage.client.sql.internal.SqlDatabase;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

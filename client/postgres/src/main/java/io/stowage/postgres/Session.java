@@ -1,7 +1,7 @@
 package io.stowage.postgres;
 
-import io.stowage.client.sql.SqlDatabase.Query;
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.SqlDatabase.Query;
+import io.stowage.client.sql.internal.Statements;
 import io.stowage.postgres.Failures.Kind;
 import java.io.IOException;
 import java.net.SocketTimeoutException;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.stowage.client.keeper.Extent;
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.Statements;
 import io.stowage.faults.PgBouncer;
 import io.stowage.postgres.PostgresExtentTable.Context;
 import io.stowage.sqlite.SqliteExtentTable;

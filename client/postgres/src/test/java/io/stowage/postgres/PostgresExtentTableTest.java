@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.TableIdentity;
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.Statements;
 import io.stowage.postgres.FaultyProxy.Fault;
 import io.stowage.postgres.FaultyProxy.Network;
 import io.stowage.postgres.PostgresExtentTable.Context;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.Segment;
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.Statements;
 import io.stowage.faults.Authority;
 import io.stowage.faults.PostgresServer;
 import io.stowage.postgres.PostgresExtentTable.Context;

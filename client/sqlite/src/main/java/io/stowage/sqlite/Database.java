@@ -1,7 +1,7 @@
 package io.stowage.sqlite;
 
-import io.stowage.client.sql.SqlDatabase;
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.SqlDatabase;
+import io.stowage.client.sql.internal.Statements;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.stowage.sqlite;
 
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.Statements;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.stowage.sqlite;
 
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.Statements;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.stowage.sqlite;
 
-import io.stowage.client.sql.SqlDatabase;
 import io.stowage.client.sql.SqlExtentTable;
+import io.stowage.client.sql.internal.SqlDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.stowage.client.keeper.Extent;
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.Statements;
 import io.stowage.faults.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,11 @@
 package io.stowage.client.blocking;
 
+import static io.stowage.client.blocking.internal.QuerySender.outcome;
+
 import io.stowage.client.OperatorClient;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ConnectEmReplyDecoder;

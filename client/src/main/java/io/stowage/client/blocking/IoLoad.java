@@ -2,7 +2,6 @@ package io.stowage.client.blocking;
 
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksReplyDecoder;
-import io.stowage.codecs.Health;
 
 /**
  * The I/O load of one chunk, or the sum of several. A chunk's load is not known while it is unresponsive, or if it does not measure it; such a chunk adds
@@ -30,25 +29,18 @@ public record IoLoad(
     /**
      * Reads the load of a chunk.
      *
-     * @param row a row of a chunk listing, from a server of any version.
+     * @param row a row of a chunk listing.
      * @return its I/O rates, or a load that is marked as unknown if the row has no current figures.
      */
     public static IoLoad of(final ChunksReplyDecoder.RowsDecoder row) {
-        final IoLoad load = new IoLoad(
-                row.readIops(),
-                row.writeIops(),
-                saturated(row.readBytesPerSecond()),
-                saturated(row.writeBytesPerSecond()),
-                1,
-                0);
-        if (row.loadKnown() != BooleanType.NULL_VAL) {
-            return row.loadKnown() == BooleanType.TRUE ? load : UNKNOWN;
-        }
-        // A server before version 0.4 sends the last figures, however old. Version 0.1 sends none.
-        return (row.health() == Health.HEALTHY || row.health() == Health.WARNING)
-                        && row.readIops() != ChunksReplyDecoder.RowsDecoder.readIopsNullValue()
-                        && (load.readIops | load.writeIops | load.readBytesPerSecond | load.writeBytesPerSecond) != 0
-                ? load
+        return row.loadKnown() == BooleanType.TRUE
+                ? new IoLoad(
+                        row.readIops(),
+                        row.writeIops(),
+                        saturated(row.readBytesPerSecond()),
+                        saturated(row.writeBytesPerSecond()),
+                        1,
+                        0)
                 : UNKNOWN;
     }
 

@@ -1,5 +1,6 @@
 package io.stowage.client.blocking;
 
+import io.stowage.client.blocking.internal.QuerySender;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +24,9 @@ public record LoadReport(
         Map<Integer, IoLoad> byChunk) {
     private record Row(int chunk, int node, int pool, IoLoad load) {}
 
-    static LoadReport read(final BlockingQueries state) {
-        final List<Row> rows =
-                state.readChunks(row -> new Row((int) row.chunk(), (int) row.node(), (int) row.pool(), IoLoad.of(row)));
+    static LoadReport read(final BlockingQueries state, final QuerySender sender) {
+        final List<Row> rows = sender.readChunks(
+                row -> new Row((int) row.chunk(), (int) row.node(), (int) row.pool(), IoLoad.of(row)));
         final Map<Integer, String> zoneOfNode = new HashMap<>();
         state.nodes().forEach(node -> zoneOfNode.put(node.node(), node.zone()));
 

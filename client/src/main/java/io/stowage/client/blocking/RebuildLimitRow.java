@@ -1,6 +1,6 @@
 package io.stowage.client.blocking;
 
-import io.stowage.client.RebuildLimitText;
+import io.stowage.client.blocking.internal.RebuildLimitText;
 import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.RebuildLimit;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ public record RebuildLimitRow(
         int em, RebuildLimit limit, int node, long copyLimit, long idleSlotsMs, long rebuildsPerHour) {
     static @Nullable RebuildLimitRow of(final EmsReplyDecoder.RowsDecoder row) {
         final RebuildLimit limit = row.rebuildLimit();
-        return limit == RebuildLimit.NULL_VAL || limit == RebuildLimit.NONE
+        return limit == RebuildLimit.NONE
                 ? null
                 : new RebuildLimitRow(
                         (int) row.em(),

@@ -1,5 +1,6 @@
 package io.stowage.client.chunk;
 
+import io.stowage.client.ChunkClient;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.Health;
@@ -57,7 +58,7 @@ public interface ChunkListener {
     default void onTopology(final long topologyVersion, final long nodeMapVersion) {}
 
     /**
-     * Called with the peers that this node should probe, in reply to {@link ChunkProtocol#findPeers}.
+     * Called with the peers that this node should probe, in reply to {@link ChunkClient#findPeers}.
      *
      * @param peers the peers; valid only during the call.
      */

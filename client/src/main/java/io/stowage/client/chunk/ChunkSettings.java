@@ -1,9 +1,10 @@
 package io.stowage.client.chunk;
 
+import io.stowage.client.ChunkClient;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The intervals and timeouts of a {@link ChunkProtocol}, in nanoseconds.
+ * The intervals and timeouts of a {@link ChunkClient}, in nanoseconds.
  *
  * @param keepAliveIntervalNs the time between keepalives, well below the cluster's {@code CHUNK_SESSION_TIMEOUT_MS}.
  * @param requestTimeoutNs the time after which an unanswered keepalive or registration is sent again.

@@ -1,9 +1,6 @@
 /**
- * The chunk's side of the protocol: registration, and keepalives that carry a space measurement with the last log
- * position (fence) received before it.
- *
- * <p>These classes are pure state machines: time is a parameter and frames are sent through a {@code FrameSink}. Not
- * thread-safe.
+ * What a storage daemon gives to {@link io.stowage.client.ChunkClient} and gets from it: its registration, its
+ * measurements and the server's replies.
  */
 @NullMarked
 package io.stowage.client.chunk;

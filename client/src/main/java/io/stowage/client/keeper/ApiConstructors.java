@@ -6,12 +6,6 @@ import java.util.List;
 
 /** Gives the keeper's internal packages the constructors that applications must not see. {@link ApiFactory} loads it by name. */
 final class ApiConstructors implements ApiFactory {
-    static {
-        ApiFactory.Registry.register(new ApiConstructors());
-    }
-
-    private ApiConstructors() {}
-
     @Override
     public Copy copy(
             final Extent extent,

@@ -1,10 +1,10 @@
 package io.stowage.client.keeper;
 
 import io.stowage.client.ExtentManagerClient;
-import io.stowage.client.InProcessServer;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
-import io.stowage.client.frame.Refusal;
+import io.stowage.client.internal.access.InProcessServer;
+import io.stowage.client.internal.frame.Refusal;
 import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.keeper.internal.KeeperInterceptor;
 import io.stowage.client.keeper.internal.WarmUp;
@@ -13,6 +13,7 @@ import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.keeper.internal.replicas.ReplicaLink;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
+import io.stowage.client.space.internal.ManagerProtocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class ExtentKeeper implements AutoCloseable {
     private final @Nullable Replicas replicas;
     private final IdleStrategy idleStrategy;
     private final ExtentManagerClient client;
+    private final ManagerProtocol protocol;
     private final NanoClock clock;
     private final @Nullable KeeperInterceptor interceptor;
 
@@ -79,7 +81,8 @@ public final class ExtentKeeper implements AutoCloseable {
                 : ExtentManagerClient.asyncConnect(clientContext);
         clock = session.nanoClock();
         idleStrategy = session.idleStrategy();
-        keeper.attach(client.protocol());
+        protocol = ManagerProtocol.of(client.protocol());
+        keeper.attach(protocol);
     }
 
     /**
@@ -95,7 +98,7 @@ public final class ExtentKeeper implements AutoCloseable {
         final long startNs = keeper.clock.nanoTime();
         try {
             while (!keeper.keeper.isReady()) {
-                final Refusal refusal = keeper.client.protocol().refusal();
+                final Refusal refusal = keeper.protocol.refusal();
                 if (refusal != null && refusal.isFinal()) {
                     throw new StowageException(
                             refusal.text(context.session.senderId()), refusal.result(), refusal.reason());
@@ -131,7 +134,7 @@ public final class ExtentKeeper implements AutoCloseable {
      * @return the amount of work done; 0 if idle.
      */
     public int poll() {
-        return client.isClosed() ? 0 : client.poll() + keeper.poll(client.protocol(), clock.nanoTime());
+        return client.isClosed() ? 0 : client.poll() + keeper.poll(protocol, clock.nanoTime());
     }
 
     /**
@@ -239,7 +242,7 @@ public final class ExtentKeeper implements AutoCloseable {
      *     fails with a {@link StowageException} if the server is unreachable.
      */
     public CompletableFuture<List<Chunk>> leaseOwners(final long id) {
-        return keeper.leaseOwners(client.protocol(), id, clock.nanoTime());
+        return keeper.leaseOwners(protocol, id, clock.nanoTime());
     }
 
     /**
@@ -252,7 +255,7 @@ public final class ExtentKeeper implements AutoCloseable {
      *     {@link Context#asyncTableChanges asynchronous change} of the extent is pending.
      */
     public void delete(final long id) throws IOException {
-        keeper.delete(client.protocol(), id, clock.nanoTime());
+        keeper.delete(protocol, id, clock.nanoTime());
     }
 
     /**
@@ -265,7 +268,7 @@ public final class ExtentKeeper implements AutoCloseable {
      *     keeper stops or is closed. The removal may then have taken effect. Cancelling it does not stop the change.
      */
     public CompletableFuture<Void> deleteAsync(final long id) {
-        return keeper.deleteAsync(client.protocol(), id, clock.nanoTime());
+        return keeper.deleteAsync(protocol, id, clock.nanoTime());
     }
 
     /**
@@ -509,15 +512,15 @@ public final class ExtentKeeper implements AutoCloseable {
         if (client.isClosed() || !client.isReady() || !keeper.releaseStock()) {
             return;
         }
-        client.protocol().reportSpace();
+        protocol.reportSpace();
         // Not the session's clock, which a test may have stopped.
         final long endNs = System.nanoTime() + RELEASE_TIMEOUT_NS;
-        while (client.isReady() && client.protocol().isReporting() && System.nanoTime() - endNs < 0) {
+        while (client.isReady() && protocol.isReporting() && System.nanoTime() - endNs < 0) {
             idleStrategy.idle(client.poll());
             if (keeper.prefetchStatus().extents() > 0) {
                 // A request for more prefetched placements was in flight, so release those too.
                 keeper.releaseStock();
-                client.protocol().reportSpace();
+                protocol.reportSpace();
             }
         }
     }

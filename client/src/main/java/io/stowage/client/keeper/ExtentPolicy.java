@@ -18,21 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param preferredZone the id of the zone that should have the majority of the segments; 0 for none.
  * @param performance the kind of an extent in the PERFORMANCE tier, or null.
  * @param capacity the kind of an extent in the CAPACITY tier, or null.
+ * @param hasStrictSpread whether the policy demands {@link #strictSpread strict spread}.
  */
 public record ExtentPolicy(
         int attachedNode,
         int preferredZone,
         @Nullable ExtentKind performance,
-        @Nullable ExtentKind capacity) {
+        @Nullable ExtentKind capacity,
+        boolean hasStrictSpread) {
     /** The policy that prefers no node or zone and never changes an extent's tier or space class. */
-    public static final ExtentPolicy NONE = new ExtentPolicy(0, 0, null, null);
-
-    /*
-     * Strict spread is kept in the two highest bits of the zone's field, which no zone id uses. A fifth component would
-     * break the record patterns of released programs.
-     */
-    private static final int ZONE_BITS = (1 << 30) - 1;
-    private static final int STRICT = 1 << 31;
+    public static final ExtentPolicy NONE = new ExtentPolicy(0, 0, null, null, false);
 
     /**
      * Validates the kinds.
@@ -63,8 +58,8 @@ public record ExtentPolicy(
      */
     public static ExtentPolicy of(final ExtentKind kind) {
         return kind.tier() == Tier.PERFORMANCE
-                ? new ExtentPolicy(0, 0, kind, null)
-                : new ExtentPolicy(0, 0, null, kind);
+                ? new ExtentPolicy(0, 0, kind, null, false)
+                : new ExtentPolicy(0, 0, null, kind, false);
     }
 
     /**
@@ -75,7 +70,7 @@ public record ExtentPolicy(
      * @return a policy without a node or zone.
      */
     public static ExtentPolicy tiered(final ExtentKind performance, final ExtentKind capacity) {
-        return new ExtentPolicy(0, 0, performance, capacity);
+        return new ExtentPolicy(0, 0, performance, capacity, false);
     }
 
     /**
@@ -85,7 +80,7 @@ public record ExtentPolicy(
      * @return the copy.
      */
     public ExtentPolicy attachedTo(final int node) {
-        return new ExtentPolicy(node, preferredZone, performance, capacity);
+        return new ExtentPolicy(node, preferredZone, performance, capacity, hasStrictSpread);
     }
 
     /**
@@ -95,7 +90,7 @@ public record ExtentPolicy(
      * @return the copy.
      */
     public ExtentPolicy preferZone(final int zone) {
-        return with(zone, hasStrictSpread());
+        return new ExtentPolicy(attachedNode, zone, performance, capacity, hasStrictSpread);
     }
 
     /**
@@ -103,37 +98,11 @@ public record ExtentPolicy(
      * conversion rather than put two segments into one zone, rack or brick while the pool has an unused one, even
      * during an outage. Rebuilds and drains ignore it.
      *
-     * <p>The constructor creates a policy without it. If you store policies, store {@link #hasStrictSpread} too.
-     *
      * @param strict true to demand it.
      * @return the copy.
      */
     public ExtentPolicy strictSpread(final boolean strict) {
-        return with(preferredZone(), strict);
-    }
-
-    /** {@return whether this policy demands {@link #strictSpread strict spread}} */
-    public boolean hasStrictSpread() {
-        return (preferredZone & ~ZONE_BITS) == STRICT;
-    }
-
-    /** {@return the id of the zone that should have the majority of the segments; 0 for none} */
-    @Override
-    public int preferredZone() {
-        return hasStrictSpread() ? preferredZone & ZONE_BITS : preferredZone;
-    }
-
-    private ExtentPolicy with(final int zone, final boolean strict) {
-        if (strict && (zone & ~ZONE_BITS) != 0) {
-            throw new IllegalArgumentException("no zone has the id " + zone + "; get one from ExtentKeeper.location");
-        }
-        return new ExtentPolicy(attachedNode, strict ? zone | STRICT : zone, performance, capacity);
-    }
-
-    @Override
-    public String toString() {
-        return "ExtentPolicy[attachedNode=" + attachedNode + ", preferredZone=" + preferredZone() + ", performance="
-                + performance + ", capacity=" + capacity + (hasStrictSpread() ? ", strictSpread]" : "]");
+        return new ExtentPolicy(attachedNode, preferredZone, performance, capacity, strict);
     }
 
     /** {@return whether this policy pins extents to the PERFORMANCE tier: its kind for that tier is PRIORITIZED} */

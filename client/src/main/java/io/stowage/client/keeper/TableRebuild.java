@@ -6,7 +6,8 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.EmRow;
-import io.stowage.client.blocking.ExtentTableRow;
+import io.stowage.client.blocking.internal.ExtentTableRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.client.keeper.internal.listing.DiskAccess;
 import io.stowage.client.keeper.internal.listing.DiskSegment;
 import io.stowage.client.keeper.internal.rebuild.RebuildCheck;
@@ -333,10 +334,11 @@ public final class TableRebuild {
         if (own == null) {
             return null;
         }
-        final ExtentTableRow recorded = server.safety().extentTables().stream()
-                .filter(row -> row.em() == sender && row.tableId() != 0)
-                .findAny()
-                .orElseGet(() -> new ExtentTableRow(sender, own.id(), 0, 0, false));
+        final ExtentTableRow recorded = new ManagerQueries(server)
+                .extentTables().stream()
+                        .filter(row -> row.em() == sender && row.tableId() != 0)
+                        .findAny()
+                        .orElseGet(() -> new ExtentTableRow(sender, own.id(), 0, 0, false));
         if (!own.equals(TableIdentity.UNASSIGNED) && (own.sender() != sender || own.id() != recorded.tableId())) {
             throw new StowageException(
                     "table " + TableVersions.format(own.version()) + " is not a backup of extent manager " + sender

@@ -1,7 +1,6 @@
 package io.stowage.client.space;
 
 import io.stowage.codecs.DrainMode;
-import io.stowage.codecs.EmHeartbeatReplyDecoder;
 import io.stowage.codecs.MigrateStrategy;
 
 /**
@@ -9,10 +8,8 @@ import io.stowage.codecs.MigrateStrategy;
  * differ from the values last passed to it.
  */
 final class ChangeNotifier {
-    private static final long NO_LOAD = EmHeartbeatReplyDecoder.performanceLoadPpmNullValue();
-
     private final ExtentListener listener;
-    private long performanceLoadPpm = NO_LOAD;
+    private long performanceLoadPpm = -1;
     private long topologyVersion = -1;
     private long nodeMapVersion = -1;
     private MigrateStrategy migrate = MigrateStrategy.NULL_VAL;
@@ -40,20 +37,15 @@ final class ChangeNotifier {
         }
     }
 
-    /**
-     * Notifies the listener if {@code enabled}, the bit mask of enabled chunk capabilities, has changed. Does nothing
-     * if the reply's {@code schemaVersion} predates that field, whose null value would look like a valid mask.
-     */
-    void chunkCapabilities(final int schemaVersion, final long enabled) {
-        if (schemaVersion >= EmHeartbeatReplyDecoder.enabledChunkCapabilitiesSinceVersion()
-                && enabled != chunkCapabilities) {
+    void chunkCapabilities(final long enabled) {
+        if (enabled != chunkCapabilities) {
             chunkCapabilities = enabled;
             listener.onChunkCapabilities(enabled);
         }
     }
 
     void performanceLoad(final long loadPpm) {
-        if (loadPpm != performanceLoadPpm && loadPpm != NO_LOAD) {
+        if (loadPpm != performanceLoadPpm) {
             performanceLoadPpm = loadPpm;
             listener.onPerformanceLoad(loadPpm);
         }

@@ -1,6 +1,6 @@
 package io.stowage.client.space;
 
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -90,11 +90,11 @@ public final class ChunkListing {
      * Returns the survival rule ({@code SURVIVE_LOSS_OF}) of a listed chunk's pool.
      *
      * @param row the chunk.
-     * @return the rule; {@code NONE} if the server sends none, or one that this build does not know.
+     * @return the rule; {@code NONE} if this build does not know it.
      */
     public static SurvivalRule survivalRule(final ChunksReplyDecoder.RowsDecoder row) {
         final SurvivalRule rule = row.survivalRule();
-        return rule == SurvivalRule.NULL_VAL || rule == SurvivalRule.SBE_UNKNOWN ? SurvivalRule.NONE : rule;
+        return rule == SurvivalRule.SBE_UNKNOWN ? SurvivalRule.NONE : rule;
     }
 
     /** Lists the chunks again soon, after any listing that is in progress. */
@@ -120,7 +120,7 @@ public final class ChunkListing {
      * {@return whether the cluster supports racks and zones (feature level 4 or above), according to the latest
      * listing; false before any page has arrived}
      */
-    public boolean hasFailureDomains() {
+    boolean hasFailureDomains() {
         return safetyVersion != 0;
     }
 
@@ -171,9 +171,8 @@ public final class ChunkListing {
         }
         awaited = NONE;
         if (after == 0) {
-            // An older server sends neither version; a missing field decodes as a negative number.
-            safetyVersion = Math.max(0, page.safetyVersion());
-            topologyVersion = Math.max(0, page.topologyVersion());
+            safetyVersion = page.safetyVersion();
+            topologyVersion = page.topologyVersion();
         }
         after = (int) page.next();
         for (final ChunksReplyDecoder.RowsDecoder row : page.rows()) {

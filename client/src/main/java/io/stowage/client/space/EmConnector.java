@@ -1,10 +1,11 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
-import io.stowage.client.frame.Refusal;
-import io.stowage.client.space.KeeperChannel.Claim;
+import io.stowage.client.internal.frame.FrameSink;
+import io.stowage.client.internal.frame.Refusal;
+import io.stowage.client.space.internal.KeeperChannel.Claim;
+import io.stowage.client.space.internal.ManagerListener;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConnectEmEncoder;
 import io.stowage.codecs.ConnectEmReplyDecoder;
@@ -140,7 +141,7 @@ final class EmConnector {
         if (state == ExtentState.READY) {
             state = ExtentState.CONNECT;
             deltas.markOutOfSync();
-            listener.onReservationsLost();
+            notifyReservationsLost();
             raiseBeforeNext = true;
             report.schedule();
         }
@@ -192,7 +193,7 @@ final class EmConnector {
         thinBlockBytes = reply.thinBlockBytes();
         notifier.topology(reply.topologyVersion(), reply.nodeMapVersion());
         notifier.capabilities(reply.enabledCapabilities());
-        notifier.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
+        notifier.chunkCapabilities(reply.enabledChunkCapabilities());
         if (reply.reportWanted() == BooleanType.TRUE) {
             report.schedule();
         }
@@ -206,7 +207,7 @@ final class EmConnector {
         delayNs = settings.retryDelayNs();
         if (ledger.isStarted()) {
             if (reply.reportWanted() == BooleanType.TRUE || lastReportedVersion < report.acceptedVersion()) {
-                listener.onReservationsLost();
+                notifyReservationsLost();
             }
             becomeReady(lastReportedVersion);
         } else {
@@ -335,5 +336,11 @@ final class EmConnector {
                 || result == ResultCode.WRONG_CLUSTER
                 || result == ResultCode.NOT_AUTHORISED
                 || result == ResultCode.MALFORMED;
+    }
+
+    private void notifyReservationsLost() {
+        if (listener instanceof ManagerListener manager) {
+            manager.onReservationsLost();
+        }
     }
 }

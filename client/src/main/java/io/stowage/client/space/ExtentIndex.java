@@ -97,7 +97,7 @@ public final class ExtentIndex {
      * @param stale the bit mask of its stale segments.
      * @throws IllegalArgumentException as for {@link #put}.
      */
-    public void addAlternative(final long id, final Tier tier, final int needed, final int[] chunks, final long stale) {
+    void addAlternative(final long id, final Tier tier, final int needed, final int[] chunks, final long stale) {
         encode(id, tier, needed, chunks, stale);
         store(id, false);
     }
@@ -189,7 +189,7 @@ public final class ExtentIndex {
      * @param ids the list to which the ids are appended.
      * @return the cursor of the next slice, or 0 after the last one.
      */
-    public int slice(final int cursor, final int count, final LongArrayList ids) {
+    int slice(final int cursor, final int count, final LongArrayList ids) {
         int bucket = cursor;
         for (int listed = 0; listed < count && bucket < BUCKETS; bucket++) {
             final int[] records = buckets[bucket];

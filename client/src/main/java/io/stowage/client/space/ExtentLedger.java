@@ -17,13 +17,13 @@ import java.util.List;
  *       the version was raised.
  *   <li>While that version is open, later changes to the segment (removal, conversion to thin, the end of a copy)
  *       belong to it too, and the next report shows the net result.
- *   <li>Once the base covers that version, such changes go to the base, and {@link ExtentProtocol} sends them to the
+ *   <li>Once the base covers that version, such changes go to the base, and the client sends them to the
  *       server as deltas.
  * </ul>
  *
  * <p>Removing more than the ledger holds is rejected, so no report contains a negative count.
  *
- * <p>{@link #fold} merges the changes of all versions below {@code x} into the base, which is then the content of
+ * <p>The client merges the changes of all versions below {@code x} into the base, which is then the content of
  * report {@code x}. The base is frozen while that report is in flight; changes to it are collected as <em>late
  * changes</em> and merged afterwards.
  *
@@ -47,8 +47,8 @@ public final class ExtentLedger {
     private SpaceRows[] changes = new SpaceRows[4];
     private long[] versions = new long[4];
     private int openCount;
-    private long baseVersion = NEVER_STARTED;
-    private long changeCount;
+    long baseVersion = NEVER_STARTED;
+    long changeCount;
     private boolean frozen;
 
     /**
@@ -65,7 +65,7 @@ public final class ExtentLedger {
     }
 
     /**
-     * Adds segments that already exist when the extent manager starts. Call it before {@link #start}.
+     * Adds segments that already exist when the extent manager starts. Call it before the client connects.
      *
      * @param chunk the chunk id.
      * @param spaceClass the {@link SpaceClass} number.
@@ -96,7 +96,7 @@ public final class ExtentLedger {
      *
      * @param version a version above all that this extent manager has ever used.
      */
-    public void start(final long version) {
+    void start(final long version) {
         if (isStarted()) {
             throw new IllegalStateException("the ledger has started at version " + this.version());
         }
@@ -108,7 +108,7 @@ public final class ExtentLedger {
     }
 
     /** {@return whether {@link #start} has been called} */
-    public boolean isStarted() {
+    boolean isStarted() {
         return baseVersion != NEVER_STARTED;
     }
 
@@ -124,9 +124,9 @@ public final class ExtentLedger {
      * Returns the version of the base (the totals that a space report sends), which contains exactly the effects of all
      * lower versions.
      *
-     * @return the version, or 0 before {@link #start}.
+     * @return the version, or 0 before the client has connected.
      */
-    public long baseVersion() {
+    long baseVersion() {
         return baseVersion;
     }
 
@@ -136,7 +136,7 @@ public final class ExtentLedger {
      *
      * @param version a version above the current one.
      */
-    public void raise(final long version) {
+    void raise(final long version) {
         if (version <= version() || !isStarted()) {
             throw new IllegalArgumentException(
                     "a space version must increase: current " + version() + ", found " + version);
@@ -161,7 +161,7 @@ public final class ExtentLedger {
      * @param version the space version; 0 for preloaded segments.
      * @return true for a version below {@link #baseVersion}, and for any version before {@link #start}.
      */
-    public boolean isCovered(final long version) {
+    boolean isCovered(final long version) {
         return !isStarted() || version < baseVersion;
     }
 
@@ -175,8 +175,7 @@ public final class ExtentLedger {
      * @param segments the number of segments.
      * @param segmentBytes the nominal size of each.
      */
-    public void add(
-            final long version, final int chunk, final int spaceClass, final long segments, final long segmentBytes) {
+    void add(final long version, final int chunk, final int spaceClass, final long segments, final long segmentBytes) {
         change(version, chunk, spaceClass, segments, segments * segmentBytes, 0, 0);
     }
 
@@ -190,7 +189,7 @@ public final class ExtentLedger {
      * @param destinations the number of incoming copies.
      * @param segmentBytes the nominal size of each.
      */
-    public void addRx(
+    void addRx(
             final long version,
             final int chunk,
             final int spaceClass,
@@ -221,7 +220,7 @@ public final class ExtentLedger {
      * @param segmentBytes the nominal size of the segment.
      * @throws IllegalArgumentException if no such segment is prefetched; nothing is changed.
      */
-    public void usePrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
+    void usePrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
         takePrefetched(chunk, spaceClass, segmentBytes, 1);
     }
 
@@ -234,7 +233,7 @@ public final class ExtentLedger {
      * @param segmentBytes the nominal size of the segment.
      * @throws IllegalArgumentException if no such segment is prefetched; nothing is changed.
      */
-    public void dropPrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
+    void dropPrefetched(final int chunk, final int spaceClass, final long segmentBytes) {
         takePrefetched(chunk, spaceClass, segmentBytes, 0);
     }
 
@@ -265,7 +264,7 @@ public final class ExtentLedger {
      * @param spaceClass the {@link SpaceClass} number.
      * @return the nominal size in bytes.
      */
-    public long prefetchedBytes(final int chunk, final int spaceClass) {
+    long prefetchedBytes(final int chunk, final int spaceClass) {
         return sumOf(chunk, spaceClass).prefetchedBytes();
     }
 
@@ -334,7 +333,7 @@ public final class ExtentLedger {
      * @param rxBytes the change in their nominal size.
      * @throws IllegalStateException if the version is not open; nothing is changed.
      */
-    public void change(
+    void change(
             final long version,
             final int chunk,
             final int spaceClass,
@@ -362,7 +361,7 @@ public final class ExtentLedger {
      *
      * @param version the new base version; at most the current version.
      */
-    public void fold(final long version) {
+    void fold(final long version) {
         beginFold(version);
         merge(Integer.MAX_VALUE);
     }
@@ -446,7 +445,7 @@ public final class ExtentLedger {
      *
      * @param consumer receives each non-zero row.
      */
-    public void forEach(final RowConsumer consumer) {
+    void forEach(final RowConsumer consumer) {
         merge(Integer.MAX_VALUE);
         final SpaceRows all = new SpaceRows(base.used());
         all.addAll(base);
@@ -464,7 +463,7 @@ public final class ExtentLedger {
      *
      * @param consumer receives each non-zero row.
      */
-    public void forEachReported(final RowConsumer consumer) {
+    void forEachReported(final RowConsumer consumer) {
         merge(Integer.MAX_VALUE);
         forEachRow(base, consumer);
     }
@@ -475,7 +474,7 @@ public final class ExtentLedger {
      *
      * @return a counter that never decreases.
      */
-    public long changeCount() {
+    long changeCount() {
         return changeCount;
     }
 

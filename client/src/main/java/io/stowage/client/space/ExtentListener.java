@@ -1,20 +1,19 @@
 package io.stowage.client.space;
 
+import io.stowage.client.ExtentManagerClient;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
 import io.stowage.codecs.MigrateStrategy;
-import io.stowage.codecs.PlacementCheckReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
-import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Tier;
 import org.agrona.DirectBuffer;
 
 /**
  * Receives the replies and events of an extent manager's client. Every reservation or release ends with exactly one of
- * {@link #onReserved}, {@link #onRepositionReserved}, {@link #onFreed}, {@link #onRefused} and {@link #onUnknown}. The
+ * {@link #onReserved}, {@link #onFreed}, {@link #onRefused} and {@link #onUnknown}. The
  * methods are called from {@code poll()}, and must not call {@code poll()} themselves.
  */
 public interface ExtentListener {
@@ -29,26 +28,9 @@ public interface ExtentListener {
     ReserveAction onReserved(long correlationId, long version, ReserveForAllocationReplyDecoder reply);
 
     /**
-     * Called with the reply to a request for rebuilds or moves. Each item has its own result; a refused item has no
-     * destination.
-     *
-     * <p>Returning {@link ReserveAction#ACCEPT} records every destination as a running copy. End each with
-     * {@link ExtentProtocol#endReposition}, or with {@link ExtentProtocol#freeForReposition} if it never started.
-     *
-     * @param correlationId the id of the request.
-     * @param version the space version of the request.
-     * @param reply the reply; valid only during the call.
-     * @return what the client should do with the destinations; by default, it releases them.
-     */
-    default ReserveAction onRepositionReserved(
-            final long correlationId, final long version, final ReserveForRepositionReplyDecoder reply) {
-        return ReserveAction.ABANDON;
-    }
-
-    /**
      * Called when the application may start copying a segment from the {@link RepositionQueue}. The destination is
      * reserved, and the copy holds slots at its sources and destination until
-     * {@link ExtentProtocol#endReposition(Reposition, boolean)} is called.
+     * {@link ExtentManagerClient#endReposition(Reposition, boolean)} is called.
      *
      * @param reposition the copy, with the chunks to read from and write to.
      */
@@ -102,7 +84,7 @@ public interface ExtentListener {
     /**
      * Called once for each copy that must stop because its slots (concurrency permits) are being reclaimed: either no
      * command was answered for {@code EM_SESSION_TIMEOUT_MS}, or the server reports that the slots have expired. Abort
-     * the copy, end it with {@link ExtentProtocol#endReposition(Reposition, boolean)}, and queue it again. Its space
+     * the copy, end it with {@link ExtentManagerClient#endReposition(Reposition, boolean)}, and queue it again. Its space
      * stays reserved until it is ended.
      *
      * @param number the copy's {@link Reposition#number() number}. A copy that was already ended by its destination
@@ -112,14 +94,14 @@ public interface ExtentListener {
 
     /**
      * Called when all running moves between tiers (sinks and elevates) must stop, because no command was answered for
-     * {@code EM_SESSION_TIMEOUT_MS}. Abort them and {@link ExtentProtocol#releaseSlot release} their slots. No slot can
+     * {@code EM_SESSION_TIMEOUT_MS}. Abort them and {@link ExtentManagerClient#releaseSlot release} their slots. No slot can
      * be acquired until the server replies again.
      */
     default void onStopCommands() {}
 
     /**
      * Called when slots (concurrency permits) have become available for waiting moves between tiers. Acquire each with
-     * {@link ExtentProtocol#tryAcquireSlot}.
+     * {@link ExtentManagerClient#tryAcquireSlot}.
      *
      * @param kind the kind of operation.
      * @param chunk the id of the chunk that serves the extents' I/O (their lease owner); 0 for cluster-wide slots.
@@ -143,7 +125,7 @@ public interface ExtentListener {
     /**
      * Returns the size of a chunk's local replicas: those whose volume is attached to the chunk's node. It is called
      * for each row of each space report, and balancing plans to leave that much data in place. Call
-     * {@link ExtentProtocol#reportSpace} when the value changes because a volume has moved. Ignored below feature level
+     * {@link ExtentManagerClient#reportSpace} when the value changes because a volume has moved. Ignored below feature level
      * 4.
      *
      * @param chunk the chunk id.
@@ -155,52 +137,13 @@ public interface ExtentListener {
     }
 
     /**
-     * Called with the reply to {@link ExtentProtocol#findLeaseOwners}.
+     * Called with the reply to {@link ExtentManagerClient#findLeaseOwners}.
      *
      * @param correlationId the id of the query.
      * @param ranked the candidates for owning the extent's lease (serving its I/O), best first; valid only during the
      *     call.
      */
     default void onLeaseOwners(final long correlationId, final LeaseOwnerReplyDecoder.RankedDecoder ranked) {}
-
-    /**
-     * Called with the reply to {@link ExtentProtocol#queryPrefetch}.
-     *
-     * @param correlationId the id of the query.
-     * @param extents the total number of future extents for which placements may be held in advance. Reserve up to this
-     *     number, and release the excess when holding more than 1.5 times as many.
-     */
-    default void onPrefetchAllowance(final long correlationId, final long extents) {}
-
-    /**
-     * Called with the reply to {@link ExtentProtocol#queryPrefetch}. By default, it calls
-     * {@link #onPrefetchAllowance(long, long)}.
-     *
-     * @param correlationId the id of the query.
-     * @param extents the number of placements that may be reserved in advance.
-     * @param fingerprint a hash of the placement conditions. When it changes,
-     *     {@link ExtentProtocol#checkPlacements check} the prefetched placements of this kind again. It is 0 if the
-     *     server cannot check them.
-     */
-    default void onPrefetchAllowance(final long correlationId, final long extents, final long fingerprint) {
-        onPrefetchAllowance(correlationId, extents);
-    }
-
-    /**
-     * Called with the prefetched placements that the server would no longer grant, in reply to
-     * {@link ExtentProtocol#checkPlacements}.
-     *
-     * @param correlationId the id of the query.
-     * @param rejected the indexes of the placements to release; valid only during the call.
-     */
-    default void onPlacementsChecked(
-            final long correlationId, final PlacementCheckReplyDecoder.RejectedDecoder rejected) {}
-
-    /**
-     * Called when the server may have lost this extent manager's reservations, because its state was lost or restored,
-     * or the extent manager was removed. Drop all prefetched placements.
-     */
-    default void onReservationsLost() {}
 
     /**
      * Called when a chunk should stop owning leases (serving the I/O of extents) because it is unresponsive, isolated
@@ -222,7 +165,7 @@ public interface ExtentListener {
     /**
      * Called when the enabled capabilities of chunks have changed. Every chunk supports them, so they may be used. If
      * any are enabled, the first call comes before {@link #onReady}. A change during a disconnection is passed on after
-     * reconnecting. Needs a server of version 0.4.
+     * reconnecting.
      *
      * @param enabled the bit mask of all enabled capabilities.
      */
@@ -355,8 +298,7 @@ public interface ExtentListener {
     default void onModeCause(final long capacityLoadPpm, final long performanceLoadPpm) {}
 
     /**
-     * Called when the usage of the PERFORMANCE tier first becomes known, and whenever it changes. A server of version
-     * 0.2 does not report it.
+     * Called when the usage of the PERFORMANCE tier first becomes known, and whenever it changes.
      *
      * @param loadPpm how full the tier is, in parts per million.
      */

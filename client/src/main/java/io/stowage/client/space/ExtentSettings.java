@@ -250,7 +250,7 @@ public final class ExtentSettings {
      * @return these settings.
      * @throws IllegalArgumentException for the first value that is out of range.
      */
-    public ExtentSettings validate() {
+    ExtentSettings validate() {
         require(requestTimeoutNs > 0, "requestTimeoutNs", requestTimeoutNs);
         require(reportIntervalNs >= 0, "reportIntervalNs", reportIntervalNs);
         require(heartbeatIntervalNs >= 0, "heartbeatIntervalNs", heartbeatIntervalNs);

@@ -1,5 +1,6 @@
 package io.stowage.client.space;
 
+import io.stowage.client.space.internal.FreeRequest;
 import org.agrona.collections.LongArrayQueue;
 
 /**

@@ -1,7 +1,7 @@
 package io.stowage.client.space;
 
-import io.stowage.client.frame.FrameSink;
-import io.stowage.client.space.KeeperChannel.Finding;
+import io.stowage.client.internal.frame.FrameSink;
+import io.stowage.client.space.internal.KeeperChannel.Finding;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ReportFindingsEncoder;
 import io.stowage.codecs.ResultCode;

@@ -2,6 +2,7 @@ package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.space.internal.FreeRequest;
 
 /** Sends the requests that release reserved but unwritten space, for new segments or for copy destinations (rx). */
 final class FreeRequests {

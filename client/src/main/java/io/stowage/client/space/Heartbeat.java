@@ -1,7 +1,9 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
+import io.stowage.client.space.internal.DiskFinding;
+import io.stowage.client.space.internal.ReportState;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.EmHeartbeatEncoder;
@@ -190,7 +192,7 @@ final class Heartbeat {
         notifier.topology(reply.topologyVersion(), reply.nodeMapVersion());
         notifier.modes(reply.migrate(), reply.drain(), reply.elevate() == BooleanType.TRUE);
         notifier.performanceLoad(reply.performanceLoadPpm());
-        notifier.chunkCapabilities(reply.actingVersion(), reply.enabledChunkCapabilities());
+        notifier.chunkCapabilities(reply.enabledChunkCapabilities());
         // A report in progress may already satisfy the request; if not, the next reply repeats it.
         if (reply.reportWanted() == BooleanType.TRUE && report.state() == ReportState.IDLE) {
             report.schedule();

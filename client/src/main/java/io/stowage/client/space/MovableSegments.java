@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a {@link MovePicker} access to the application's extent table. The methods are called from {@code poll()}. */
+/** Gives {@link ExtentProtocol#balance} access to the application's extent table. The methods are called from {@code poll()}. */
 public interface MovableSegments {
     /**
      * Returns the extents that have a segment on a chunk. It is called at most once per balance plan for each tier from

@@ -1,5 +1,6 @@
 package io.stowage.client.space;
 
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Tier;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the segments to move for balancing, and adds them to the {@link RepositionQueue}. The server decides how many
  * bytes should leave each chunk, and chooses the destinations. {@link ExtentListener#onReposition} is called when a
- * move may start, and {@link ExtentProtocol#endReposition(Reposition, boolean)} ends it.
+ * move may start, and {@link ManagerProtocol#endReposition(Reposition, boolean)} ends it.
  *
  * <ul>
  *   <li>Only a few segments of each chunk are queued at a time; the server's slots limit how many moves run.
@@ -30,14 +31,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>A segment is not moved twice in one balancing run.
  * </ul>
  *
- * <p>With {@link ExtentProtocol#reportSpread}, two other kinds of moves take priority over balancing, and start and end
+ * <p>With {@link ManagerProtocol#reportSpread}, two other kinds of moves take priority over balancing, and start and end
  * in the same way. {@link Reposition#isForSpread Spread moves} come first: they take a segment to a chunk where it
  * shares a failure domain with fewer of its siblings. {@link Reposition#isForLocality Locality moves} follow: they
  * bring a replica to the node to which its extent is {@link ExtentIndex#attach attached}.
  *
  * <p>Allocates only while there is something to move. Not thread-safe.
  */
-public final class MovePicker {
+final class MovePicker {
     /** The maximum number of queued moves off one tier of a chunk. */
     private static final int MAX_WAITING = 4;
 
@@ -204,7 +205,7 @@ public final class MovePicker {
      *
      * @param extent the extent id; ignored if the extent has no queued move.
      */
-    public void withdraw(final long extent) {
+    void withdraw(final long extent) {
         final BalanceMove pick = picks.get(extent);
         if (pick != null) {
             pick.withdraw();

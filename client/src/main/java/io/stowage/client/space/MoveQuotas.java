@@ -27,6 +27,12 @@ final class MoveQuotas {
         takesMoves = takes;
     }
 
+    void withdraw(final long extent) {
+        if (picker != null) {
+            picker.withdraw(extent);
+        }
+    }
+
     void setPicker(final MovePicker newPicker) {
         if (picker != null) {
             throw new IllegalStateException("balance is already enabled; call balance once");
@@ -58,8 +64,7 @@ final class MoveQuotas {
     /**
      * Passes the bytes that a heartbeat reply wants moved off each chunk for balancing to the picker and the listener.
      * A new plan number first cancels the earlier requests. If this extent manager does not take part in balancing,
-     * cancels them and ignores the new ones. The moves must be the reply's next unread group; an older server sends
-     * none.
+     * cancels them and ignores the new ones. The moves must be the reply's next unread group.
      */
     void onReply(final EmHeartbeatReplyDecoder reply) {
         final long newest = takesMoves ? reply.plan() : 0;

@@ -1,6 +1,6 @@
 package io.stowage.client.space;
 
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.PoolsReplyDecoder;
 import io.stowage.codecs.ResultCode;
@@ -41,11 +41,10 @@ final class PoolModeListing {
 
     /**
      * Stores the server's change counter for the pools' data movement modes; a new value makes a later poll list the
-     * modes again, if the listener wants them. A negative value, from an older server that omits the field, counts as
-     * 0.
+     * modes again, if the listener wants them.
      */
     void onVersion(final long newVersion) {
-        version = Math.max(0, newVersion);
+        version = newVersion;
     }
 
     void onDisconnected() {

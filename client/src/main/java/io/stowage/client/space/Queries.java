@@ -1,8 +1,9 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.frame.FrameSink;
+import io.stowage.client.space.internal.PlacementKind;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.LeaseOwnerQueryEncoder;

@@ -1,7 +1,8 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
+import io.stowage.client.space.internal.ManagerListener;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CapabilityEnabledDecoder;
 import io.stowage.codecs.ChunkCapabilitiesEnabledDecoder;
@@ -45,7 +46,7 @@ final class ReplyAdapter {
     private final CommandQuotas quotas;
     private final SpreadReporting spread;
     private final PoolModeListing poolModes;
-    private final KeeperChannel keeper;
+    private final KeeperExchange keeper;
     private final FrameReader reader = new FrameReader();
     private final CommandReplyDecoder commandReply = new CommandReplyDecoder();
     private final ConnectEmReplyDecoder connectReply = new ConnectEmReplyDecoder();
@@ -81,7 +82,7 @@ final class ReplyAdapter {
             final CommandQuotas quotas,
             final SpreadReporting spread,
             final PoolModeListing poolModes,
-            final KeeperChannel keeper) {
+            final KeeperExchange keeper) {
         this.keeper = keeper;
         this.spread = spread;
         this.poolModes = poolModes;
@@ -156,16 +157,16 @@ final class ReplyAdapter {
                 return true;
             case PrefetchReplyDecoder.TEMPLATE_ID:
                 prefetch.wrapAndApplyHeader(frame, offset, reader.header());
-                listener.onPrefetchAllowance(
-                        prefetch.header().correlationId(),
-                        prefetch.extents(),
-                        prefetch.fingerprint() == PrefetchReplyDecoder.fingerprintNullValue()
-                                ? 0
-                                : prefetch.fingerprint());
+                if (listener instanceof ManagerListener manager) {
+                    manager.onPrefetchAllowance(
+                            prefetch.header().correlationId(), prefetch.extents(), prefetch.fingerprint());
+                }
                 return true;
             case PlacementCheckReplyDecoder.TEMPLATE_ID:
                 checked.wrapAndApplyHeader(frame, offset, reader.header());
-                listener.onPlacementsChecked(checked.header().correlationId(), checked.rejected());
+                if (listener instanceof ManagerListener manager) {
+                    manager.onPlacementsChecked(checked.header().correlationId(), checked.rejected());
+                }
                 return true;
             default:
                 onEvent(frame, offset, length);
@@ -185,10 +186,8 @@ final class ReplyAdapter {
                 modeChanged.wrapAndApplyHeader(frame, offset, reader.header());
                 poolModes.onVersion(modeChanged.modesVersion());
                 notifier.modes(modeChanged.migrate(), modeChanged.drain(), modeChanged.elevate() == BooleanType.TRUE);
-                if (modeChanged.capacityLoadPpm() != ModeChangedDecoder.capacityLoadPpmNullValue()) {
-                    notifier.performanceLoad(modeChanged.performanceLoadPpm());
-                    listener.onModeCause(modeChanged.capacityLoadPpm(), modeChanged.performanceLoadPpm());
-                }
+                notifier.performanceLoad(modeChanged.performanceLoadPpm());
+                listener.onModeCause(modeChanged.capacityLoadPpm(), modeChanged.performanceLoadPpm());
             }
             case TopologyChangedDecoder.TEMPLATE_ID -> {
                 topologyChanged.wrapAndApplyHeader(frame, offset, reader.header());
@@ -206,7 +205,7 @@ final class ReplyAdapter {
             }
             case ChunkCapabilitiesEnabledDecoder.TEMPLATE_ID -> {
                 chunkCapabilities.wrapAndApplyHeader(frame, offset, reader.header());
-                notifier.chunkCapabilities(chunkCapabilities.actingVersion(), chunkCapabilities.capabilities());
+                notifier.chunkCapabilities(chunkCapabilities.capabilities());
                 listener.onEvent(reader.templateId(), frame, offset, length);
             }
             case SlotsFreedDecoder.TEMPLATE_ID -> {

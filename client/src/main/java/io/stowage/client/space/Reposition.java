@@ -1,5 +1,7 @@
 package io.stowage.client.space;
 
+import io.stowage.client.space.internal.ItemizedRequest;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.MoveGoal;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
@@ -158,7 +160,7 @@ public final class Reposition {
      * @return this reposition.
      * @throws IllegalStateException if this is not a {@link #move}, or is already queued.
      */
-    public Reposition forSpread() {
+    Reposition forSpread() {
         requireIdleMove("spread");
         isForSpread = true;
         return this;
@@ -177,7 +179,7 @@ public final class Reposition {
      * @return this reposition.
      * @throws IllegalStateException if this is not a {@link #move}, or is already queued.
      */
-    public Reposition forLocality() {
+    Reposition forLocality() {
         requireIdleMove("locality");
         isForLocality = true;
         return this;

@@ -1,7 +1,10 @@
 package io.stowage.client.space;
 
+import io.stowage.client.ExtentManagerClient;
 import io.stowage.client.space.Reposition.State;
 import io.stowage.client.space.Reposition.Wait;
+import io.stowage.client.space.internal.KeeperChannel;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.CopyLimitKind;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.Reason;
@@ -29,7 +32,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * order is by least remaining redundancy, then by highest volume priority, then by arrival.
  *
  * <p>{@link ExtentListener#onReposition} is called for each copy that may start; end it with
- * {@link ExtentProtocol#endReposition(Reposition, boolean)}. Not thread-safe.
+ * {@link ExtentManagerClient#endReposition(Reposition, boolean)}. Not thread-safe.
  */
 public final class RepositionQueue {
     /** The maximum number of segments in one request. */
@@ -161,7 +164,7 @@ public final class RepositionQueue {
      *
      * @param isAdaptive false by default.
      */
-    public void adaptsMaxRunning(final boolean isAdaptive) {
+    void adaptsMaxRunning(final boolean isAdaptive) {
         limitKind = isAdaptive ? CopyLimitKind.ADAPTIVE : CopyLimitKind.FIXED;
     }
 
@@ -171,7 +174,7 @@ public final class RepositionQueue {
      *
      * @param segments the number of such rebuilds; 0 by default.
      */
-    public void rebuildingInOtherTier(final int segments) {
+    void rebuildingInOtherTier(final int segments) {
         inOtherTier = segments;
     }
 
@@ -519,14 +522,13 @@ public final class RepositionQueue {
             }
             segment.refusal = items.result();
             rebuilds.set(segment, true);
-            final boolean isNewlyLost =
-                    reason(segment, items.reason() == Reason.NULL_VAL ? Reason.NONE : items.reason());
+            final boolean isNewlyLost = reason(segment, items.reason());
             if (segment.refusal == ResultCode.OK) {
                 waitFor(segment, Wait.NOTHING);
                 segment.granted(version, items);
                 activeCount++;
                 if (segment.number <= 0) {
-                    // An older server assigns no reposition numbers.
+                    // The server assigns no reposition numbers at feature level 1.
                     segment.number = running.addWithLocalNumber(
                             segment.version(), segment.destination(), segment.spaceClass(), segment.grantedBytes);
                 }

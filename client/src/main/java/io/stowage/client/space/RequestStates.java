@@ -1,8 +1,10 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.frame.FrameSink;
+import io.stowage.client.space.internal.ItemizedRequest;
+import io.stowage.client.space.internal.ManagerListener;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationEncoder;
@@ -285,7 +287,9 @@ final class RequestStates {
         final boolean isQueued = queue.owns(correlationId);
         final ReserveAction action = isQueued
                 ? ReserveAction.ACCEPT
-                : listener.onRepositionReserved(correlationId, version, reply.sbeRewind());
+                : listener instanceof ManagerListener manager
+                        ? manager.onRepositionReserved(correlationId, version, reply.sbeRewind())
+                        : ReserveAction.ABANDON;
         if (action == ReserveAction.RETRY) {
             return false;
         }

@@ -24,9 +24,9 @@ public enum ReserveAction {
     RETRY,
 
     /**
-     * The application keeps all granted locations for future extents. The ledger counts them as prefetched until
-     * {@link ExtentLedger#usePrefetched} or {@link ExtentLedger#dropPrefetched}. Only for allocations, and needs
-     * feature level 4; see {@link ExtentProtocol#queryPrefetch}.
+     * Holds the locations as prefetched placements. Only the keeper can use or release those, so do not return this.
+     *
+     * @hidden
      */
     PREFETCH
 }

@@ -1,8 +1,8 @@
 package io.stowage.client.space;
 
-import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.space.internal.ItemizedRequest;
 import io.stowage.codecs.BooleanType;
-import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.ReserveForAllocationEncoder.ItemsEncoder;
 import io.stowage.codecs.wire.ReserveForAllocationWriter;
@@ -21,7 +21,8 @@ import org.agrona.ExpandableArrayBuffer;
  *
  * <p>Reusable; allocates only to grow its buffer. Not thread-safe.
  */
-public final class ReserveRequest extends ItemizedRequest {
+public final class ReserveRequest {
+    private final Items items = new Items();
     private final ReserveForAllocationWriter writer = new ReserveForAllocationWriter();
     /** A dummy item that is never sent. It absorbs setter calls made while there is no current item. */
     private final ItemsEncoder dummyItem = newDummyItem();
@@ -30,7 +31,7 @@ public final class ReserveRequest extends ItemizedRequest {
 
     /** Creates an empty request. */
     public ReserveRequest() {
-        writer.wrap(buffer, 0);
+        writer.wrap(items.buffer(), 0);
     }
 
     /**
@@ -39,8 +40,8 @@ public final class ReserveRequest extends ItemizedRequest {
      * @return this request.
      */
     public ReserveRequest clear() {
-        writer.wrap(buffer, 0);
-        startOver();
+        writer.wrap(items.buffer(), 0);
+        items.startOver();
         item = dummyItem;
         return this;
     }
@@ -55,8 +56,8 @@ public final class ReserveRequest extends ItemizedRequest {
      * @return this request.
      */
     public ReserveRequest item(final int spaceClass, final Purpose purpose, final long extentCount) {
-        count(spaceClass);
-        item = writer.item(spaceClass).purpose(purpose).extents(extentCount).replicas(REPLICAS);
+        items.count(spaceClass);
+        item = writer.item(spaceClass).purpose(purpose).extents(extentCount).replicas(ItemizedRequest.REPLICAS);
         return this;
     }
 
@@ -195,40 +196,23 @@ public final class ReserveRequest extends ItemizedRequest {
         return this;
     }
 
-    /**
-     * Completes the frame by writing its header and space version. The items are unchanged, so it can be called again
-     * for a retry.
-     *
-     * @param identity the sender's identity.
-     * @param correlationId the id of this attempt.
-     * @param version the space version.
-     * @return the length of the frame in bytes.
-     */
-    @Override
-    public int finish(final CommandIdentity identity, final long correlationId, final long version) {
-        return finish(identity, correlationId, version, identity.sender(), identity.incarnation());
+    /** {@return the number of items in the request} */
+    public int itemCount() {
+        return items.itemCount();
     }
 
     /**
-     * Completes the frame on behalf of an extent manager, as an operator may.
+     * Returns the space class of an item, which the reply does not include.
      *
-     * @param identity the sender's identity.
-     * @param correlationId the id of this attempt.
-     * @param version the space version.
-     * @param em the extent manager's id.
-     * @param incarnation the extent manager's incarnation.
-     * @return the length of the frame in bytes.
+     * @param index the zero-based index of the item.
+     * @return the {@link SpaceClass} number.
      */
-    public int finish(
-            final CommandIdentity identity,
-            final long correlationId,
-            final long version,
-            final int em,
-            final long incarnation) {
-        finished();
-        item = dummyItem;
-        identity.writeTo(writer.header(version), correlationId, em, incarnation);
-        return MessageHeaderEncoder.ENCODED_LENGTH + writer.encodedLength();
+    public int spaceClass(final int index) {
+        return items.spaceClass(index);
+    }
+
+    ItemizedRequest items() {
+        return items;
     }
 
     private ReserveRequest resiliency(final int replicas, final int data, final int parity) {
@@ -240,5 +224,18 @@ public final class ReserveRequest extends ItemizedRequest {
         final ReserveForAllocationWriter unsent = new ReserveForAllocationWriter();
         unsent.wrap(new ExpandableArrayBuffer(), 0);
         return unsent.item(0);
+    }
+
+    private final class Items extends ItemizedRequest {
+        @Override
+        protected CommandHeaderEncoder endItems(final long version) {
+            item = dummyItem;
+            return writer.header(version);
+        }
+
+        @Override
+        protected int encodedLength() {
+            return writer.encodedLength();
+        }
     }
 }

@@ -2,7 +2,7 @@ package io.stowage.client.space;
 
 /** A callback for iterating over a ledger's segment and byte totals, one chunk and space class at a time. */
 @FunctionalInterface
-public interface RowConsumer {
+interface RowConsumer {
     /**
      * Receives the totals of one chunk and space class.
      *

@@ -1,11 +1,9 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
-import io.stowage.codecs.ConnectEmReplyDecoder;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.EndRepositionsEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
-import io.stowage.codecs.ReserveForRepositionReplyDecoder;
 import io.stowage.codecs.wire.Blank;
 import java.util.ArrayDeque;
 import org.agrona.ExpandableArrayBuffer;
@@ -21,13 +19,11 @@ import org.jspecify.annotations.Nullable;
  * version has been applied, none of them can start any more, and this class reports all numbers except the known ones
  * as ended.
  *
- * <p>An older server that does not track slots assigns no numbers. Its copies get negative local numbers, which are
+ * <p>At feature level 1, the server tracks no slots and assigns no numbers. The copies then get negative local numbers, which are
  * never sent.
  */
 final class RunningRepositions {
     private static final long NONE = 0;
-    private static final long NOT_GIVEN = ReserveForRepositionReplyDecoder.ItemsDecoder.repositionNullValue();
-    private static final long NOT_COUNTED = ConnectEmReplyDecoder.repositionsNullValue();
     private static final int FIELDS = 3;
     private static final int OVERHEAD = MessageHeaderEncoder.ENCODED_LENGTH
             + EndRepositionsEncoder.BLOCK_LENGTH
@@ -139,10 +135,10 @@ final class RunningRepositions {
 
     /**
      * Starts tracking a running segment copy to {@code chunk}, reserved under the space version {@code version}. Does
-     * nothing if its id, {@code number}, is 0 or absent, as from a server that does not track running copies.
+     * nothing if its id, {@code number}, is 0, as at feature level 1.
      */
     void add(final long number, final long version, final int chunk, final int spaceClass, final long segmentBytes) {
-        if (number != NONE && number != NOT_GIVEN) {
+        if (number != NONE) {
             final Running added = spare.isEmpty() ? new Running() : spare.remove();
             added.number = number;
             added.version = version;
@@ -234,7 +230,7 @@ final class RunningRepositions {
      * session, it counts more running copies than this client. The surplus may just be copies that ended recently.
      */
     void onConnected(final long serverCount) {
-        if (serverCount != NOT_COUNTED && serverCount > counted) {
+        if (serverCount > counted) {
             scheduleOrphanCleanup();
         }
     }
@@ -253,7 +249,7 @@ final class RunningRepositions {
      * sent, or an end was unacknowledged then.
      */
     void onHeartbeatReply(final long serverCount) {
-        if (isComparable && serverCount != NOT_COUNTED && serverCount > counted) {
+        if (isComparable && serverCount > counted) {
             scheduleOrphanCleanup();
         }
     }

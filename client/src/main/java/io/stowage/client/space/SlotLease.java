@@ -1,6 +1,5 @@
 package io.stowage.client.space;
 
-import io.stowage.codecs.ConnectEmReplyDecoder;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -37,13 +36,12 @@ final class SlotLease {
     /**
      * Renews the lease on the slots (permits to run copies) after a connect or heartbeat reply, for
      * {@code sessionTimeoutMs} from {@code sentNs}, when its request was sent. Asks the listener to stop the copies
-     * with numbers up to {@code expired}. Servers before version 0.3 send neither the timeout nor that number.
+     * with numbers up to {@code expired}.
      */
     void onReply(final long sentNs, final long sessionTimeoutMs, final long expired) {
-        final boolean hasTimeout = sessionTimeoutMs != ConnectEmReplyDecoder.sessionTimeoutMsNullValue();
         renew(sentNs);
-        timeoutNs = hasTimeout ? TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMs) : 0;
-        if (hasTimeout && expired != expiredReposition) {
+        timeoutNs = TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMs);
+        if (expired != expiredReposition) {
             expiredReposition = expired;
             running.stopUpTo(expired, listener);
         }

@@ -1,7 +1,7 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.ReportSpreadEncoder;
 import io.stowage.codecs.ResultCode;

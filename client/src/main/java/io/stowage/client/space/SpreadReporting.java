@@ -1,6 +1,6 @@
 package io.stowage.client.space;
 
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.ResultCode;
 import java.util.Objects;

@@ -2,6 +2,11 @@ package io.stowage.client.sql;
 
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.TableIdentity;
+import io.stowage.client.sql.internal.DeletedIds;
+import io.stowage.client.sql.internal.ExtentRows;
+import io.stowage.client.sql.internal.IdentityRow;
+import io.stowage.client.sql.internal.PropertyRows;
+import io.stowage.client.sql.internal.SqlDatabase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

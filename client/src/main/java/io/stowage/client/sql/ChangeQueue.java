@@ -1,5 +1,6 @@
 package io.stowage.client.sql;
 
+import io.stowage.client.sql.internal.SqlDatabase;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;

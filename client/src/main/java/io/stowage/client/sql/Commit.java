@@ -1,5 +1,6 @@
 package io.stowage.client.sql;
 
+import io.stowage.client.sql.internal.SqlDatabase;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

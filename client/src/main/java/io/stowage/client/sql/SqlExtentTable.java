@@ -5,6 +5,11 @@ import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.TableIdentity;
+import io.stowage.client.sql.internal.DeletedIds;
+import io.stowage.client.sql.internal.ExtentRows;
+import io.stowage.client.sql.internal.IdentityRow;
+import io.stowage.client.sql.internal.PropertyRows;
+import io.stowage.client.sql.internal.SqlDatabase;
 import io.stowage.codecs.wire.FileErrors;
 import java.io.Closeable;
 import java.io.IOException;
@@ -57,8 +62,12 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
     private Function<Extent, ExtentPolicy> policies = extent -> ExtentPolicy.NONE;
     private List<String> movedTo = List.of();
 
-    /** Loads the table, and closes the database if that fails. Only for Stowage's own modules. */
-    @SuppressWarnings("doclint:missing") // Not part of the SDK.
+    /**
+     * Loads the table, and closes the database if that fails. Only the modules of the two tables extend this class.
+     *
+     * @hidden
+     */
+    @SuppressWarnings({"doclint:missing", "exports"})
     protected SqlExtentTable(final SqlDatabase database, final int rememberedDeletions) throws IOException {
         this.database = database;
         deleted = new DeletedIds(database, rememberedDeletions);

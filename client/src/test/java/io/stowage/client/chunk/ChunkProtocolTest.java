@@ -2,6 +2,7 @@ package io.stowage.client.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.chunk.internal.ChunkProtocol;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.SentFrames;
@@ -65,7 +66,7 @@ class ChunkProtocolTest {
 
     private ChunkProtocol protocol(final int chunk, final @Nullable ChunkProbe probe) {
         final CommandIdentity identity = new CommandIdentity(Role.CHUNK, chunk, 2).cluster(1, 2);
-        return new ChunkProtocol(
+        return ChunkProtocol.create(
                 new ChunkSettings(SECOND_NS, 3 * SECOND_NS, SECOND_NS), REGISTRATION, identity, probe, new Listener());
     }
 
@@ -402,7 +403,7 @@ class ChunkProtocolTest {
     }
 
     private long raisedIncarnation(final String ip, final int port) {
-        final ChunkProtocol protocol = new ChunkProtocol(
+        final ChunkProtocol protocol = ChunkProtocol.create(
                 ChunkSettings.DEFAULTS,
                 new ChunkRegistration("n1", ip, "", "", "", port, "", 0, 0),
                 new CommandIdentity(Role.CHUNK, 7, 2),

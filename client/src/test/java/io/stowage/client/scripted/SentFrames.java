@@ -1,6 +1,6 @@
 package io.stowage.client.scripted;
 
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import java.util.ArrayDeque;

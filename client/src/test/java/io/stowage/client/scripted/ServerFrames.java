@@ -34,7 +34,6 @@ import org.agrona.ExpandableArrayBuffer;
  * offset 0 of {@link #buffer}.
  */
 public final class ServerFrames {
-    private static final long NO_NUMBER = ReserveForRepositionReplyEncoder.ItemsEncoder.repositionNullValue();
     private int repositions;
     private boolean omitsRepositionNumbers;
     private ResultCode refusal = ResultCode.NO_SPACE;
@@ -103,7 +102,7 @@ public final class ServerFrames {
         repositions = count;
     }
 
-    /** Omits reposition numbers from later replies, like a server of version 0.1. */
+    /** Omits reposition numbers from later replies, as at feature level 1. */
     public void omitRepositionNumbers() {
         omitsRepositionNumbers = true;
     }
@@ -197,7 +196,7 @@ public final class ServerFrames {
                     .space(0)
                     .spread(0);
             group.result(destination == 0 ? refusal : ResultCode.OK)
-                    .reposition(destination == 0 ? 0 : omitsRepositionNumbers ? NO_NUMBER : ++lastReposition)
+                    .reposition(destination == 0 || omitsRepositionNumbers ? 0 : ++lastReposition)
                     .reason(destination == 0 ? refusalReason : Reason.NONE);
             final ReserveForRepositionReplyEncoder.ItemsEncoder.RankedEncoder ranked =
                     group.rankedCount(destination == 0 ? 0 : 2);

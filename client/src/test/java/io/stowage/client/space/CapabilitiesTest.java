@@ -46,16 +46,4 @@ class CapabilitiesTest {
         em.deliver(heartbeatReply());
         assertThat(em.listener.clusterUpdates).containsExactly("chunk capabilities -1");
     }
-
-    @Test
-    void shouldReportNoCapabilitiesFromAnOlderServer() {
-        em.ready().listener.clusterUpdates.clear();
-        final int length = heartbeatReply();
-        final UnsafeBuffer reply = new UnsafeBuffer(em.server.buffer(), 0, length);
-        new MessageHeaderEncoder().wrap(reply, 0).version(3);
-
-        em.deliver(length);
-
-        assertThat(em.listener.clusterUpdates).isEmpty();
-    }
 }

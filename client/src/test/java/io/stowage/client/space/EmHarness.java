@@ -3,6 +3,9 @@ package io.stowage.client.space;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.scripted.ServerFrames;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.ReportState;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.EndRepositionsDecoder;
@@ -23,7 +26,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Drives an {@link ExtentProtocol} with scripted server replies and a fake clock. */
+/** Drives an {@link ManagerProtocol} with scripted server replies and a fake clock. */
 final class EmHarness {
     static final int EM = 3;
     static final long MIB = 1 << 20;
@@ -37,13 +40,13 @@ final class EmHarness {
     final RecordingListener listener = new RecordingListener();
     final ExtentLedger ledger = new ExtentLedger(16);
     final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, EM, 1).cluster(11, 12);
-    final ExtentProtocol protocol;
+    final ManagerProtocol protocol;
     final ReserveRequest request = new ReserveRequest();
     final RepositionRequest reposition = new RepositionRequest();
     long nowNs = 5 * SECOND_NS;
 
     EmHarness(final ExtentSettings settings) {
-        protocol = new ExtentProtocol(settings, ledger, identity, listener);
+        protocol = ManagerProtocol.create(settings, ledger, identity, listener);
     }
 
     /** Creates a harness without periodic reports or heartbeats, so that the test controls what is sent. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.SentFrames;
+import io.stowage.client.space.internal.ReportState;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Reason;

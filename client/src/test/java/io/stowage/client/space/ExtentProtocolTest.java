@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.SentFrames;
+import io.stowage.client.space.internal.ReportState;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.FreeForAllocationDecoder;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.scripted.SentFrames;
+import io.stowage.client.space.internal.ManagerListener;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.ReportState;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
@@ -23,10 +27,10 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A seeded simulation of an application that uses the real {@link ExtentProtocol} to reach a naive server over an
+ * A seeded simulation of an application that uses the real {@link ManagerProtocol} to reach a naive server over an
  * unreliable network.
  */
-final class ExtentSimulation implements ExtentListener {
+final class ExtentSimulation implements ManagerListener {
     private static final long MILLI_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long BYTES = AccountingModel.SEGMENT_BYTES;
 
@@ -48,7 +52,7 @@ final class ExtentSimulation implements ExtentListener {
     final ExtentLedger ledger = new ExtentLedger(16);
     final LedgerModel model = new LedgerModel();
     final Map<String, Integer> seen = new TreeMap<>();
-    final ExtentProtocol protocol;
+    final ManagerProtocol protocol;
     boolean connected;
     int steps;
 
@@ -70,7 +74,7 @@ final class ExtentSimulation implements ExtentListener {
     ExtentSimulation(final long seed) {
         random = new SplittableRandom(seed);
         server = new AccountingModel(random.split());
-        protocol = new ExtentProtocol(
+        protocol = ManagerProtocol.create(
                 new ExtentSettings()
                         .requestTimeoutNs(50 * MILLI_NS)
                         .reportIntervalNs(100 * MILLI_NS)

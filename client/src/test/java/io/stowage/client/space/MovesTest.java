@@ -144,7 +144,7 @@ class MovesTest implements MovableSegments {
     }
 
     @Test
-    void shouldNotifyOfLoadChangesExceptFromAnOlderServer() {
+    void shouldNotifyOfLoadChanges() {
         em.listener.loads.clear();
         em.server.performanceLoadPpm(250_000);
         advanceOneSecond();
@@ -152,21 +152,7 @@ class MovesTest implements MovableSegments {
         em.server.performanceLoadPpm(300_000);
         em.deliver(em.server.modeChanged(MigrateStrategy.MEDIUM));
 
-        em.server.performanceLoadPpm(1);
-        deliverAsSchemaVersion2(em.server.modeChanged(MigrateStrategy.HIGH));
-        em.protocol.takeMoves(true);
-        em.advanceTime(SECOND_NS);
-        deliverAsSchemaVersion2(
-                em.server.heartbeat(em.sent.take().correlationId(), 1, MigrateStrategy.NOT_ALLOWED, false));
-
         assertThat(em.listener.loads).containsExactly("load 250000", "load 300000", "cause 610000 300000");
-        assertThat(em.listener.clusterUpdates).endsWith("modes HIGH SLOW true", "modes NOT_ALLOWED SLOW true");
-        assertThat(em.listener.moves).isEmpty();
-    }
-
-    private void deliverAsSchemaVersion2(final int length) {
-        new MessageHeaderEncoder().wrap(new UnsafeBuffer(em.server.buffer()), 0).version(2);
-        em.deliver(length);
     }
 
     @Test
@@ -296,12 +282,12 @@ class MovesTest implements MovableSegments {
 
     @Test
     void shouldQueueAFewMovesUntilWithdrawnOrCancelled() {
-        final MovePicker picker = em.protocol.balance(this);
+        em.protocol.balance(this);
         em.server.refuseWith(ResultCode.NO_SLOT);
         plan(1, FULL, 500 * MIB);
         assertThat(queue.size()).isEqualTo(4);
 
-        picker.withdraw(describedExtents().getFirst());
+        em.protocol.withdrawMove(describedExtents().getFirst());
         serve();
         assertThat(described).hasSize(5);
         assertThat(queue.size()).isEqualTo(4);

@@ -4,6 +4,7 @@ import static io.stowage.client.space.EmHarness.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.scripted.SentFrames;
+import io.stowage.client.space.internal.ReportState;
 import io.stowage.codecs.ChunksQueryDecoder;
 import io.stowage.codecs.ChunksReplyEncoder;
 import io.stowage.codecs.Health;

@@ -1,5 +1,6 @@
 package io.stowage.client.space;
 
+import io.stowage.client.space.internal.ManagerListener;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.MigrateStrategy;
 import io.stowage.codecs.Reason;
@@ -11,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Records callbacks as text, and handles every reservation with the configured {@link #action}. */
-final class RecordingListener implements ExtentListener {
+final class RecordingListener implements ManagerListener {
     final List<String> events = new ArrayList<>();
     final List<String> clusterUpdates = new ArrayList<>();
     final List<String> moves = new ArrayList<>();

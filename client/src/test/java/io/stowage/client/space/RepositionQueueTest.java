@@ -172,7 +172,7 @@ class RepositionQueueTest {
     }
 
     @Test
-    void shouldNumberRepositionsLocallyForAnOlderServer() {
+    void shouldNumberRepositionsLocallyAtFeatureLevelOne() {
         em.server.omitRepositionNumbers();
         final Reposition one = missing("a", 1, 1);
         final Reposition other = missing("b", 1, 1);

@@ -2,6 +2,7 @@ package io.stowage.client.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.space.internal.ReportState;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.ResultCode;

@@ -3,8 +3,11 @@ package io.stowage.client.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.client.scripted.ServerFrames;
+import io.stowage.client.space.internal.ManagerListener;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.EmHeartbeatDecoder;
 import io.stowage.codecs.MigrateStrategy;
@@ -65,7 +68,7 @@ class SteadyStateAllocationTest {
         }
     }
 
-    private static final class Accepting implements ExtentListener {
+    private static final class Accepting implements ManagerListener {
         @Override
         public ReserveAction onReserved(
                 final long correlationId, final long version, final ReserveForAllocationReplyDecoder reply) {
@@ -81,7 +84,7 @@ class SteadyStateAllocationTest {
 
     private final LastSent sent = new LastSent();
     private final ServerFrames server = new ServerFrames();
-    private final ExtentProtocol protocol = new ExtentProtocol(
+    private final ManagerProtocol protocol = ManagerProtocol.create(
             new ExtentSettings().reportIntervalNs(0).heartbeatIntervalNs(100_000),
             new ExtentLedger(4096),
             new CommandIdentity(Role.EXTENT_MANAGER, 1, 1),

@@ -1,8 +1,8 @@
 package io.stowage.scenario;
 
-import io.stowage.client.RebuildLimitText;
 import io.stowage.client.ResultText;
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.blocking.internal.RebuildLimitText;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.codecs.EmsReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;

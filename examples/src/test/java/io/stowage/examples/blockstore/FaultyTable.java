@@ -1,8 +1,8 @@
 package io.stowage.examples.blockstore;
 
-import io.stowage.client.sql.SqlDatabase;
 import io.stowage.client.sql.SqlExtentTable;
-import io.stowage.client.sql.Statements;
+import io.stowage.client.sql.internal.SqlDatabase;
+import io.stowage.client.sql.internal.Statements;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -1,9 +1,9 @@
 package io.stowage.api;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.stowage.client.MemberAnswer;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.engine.state.Limits;

@@ -2,6 +2,7 @@ package io.stowage.api;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.client.StowageException;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ResultCode;
@@ -138,7 +139,8 @@ final class HttpsRequests {
 
     private static boolean isOpen(final int em, final long version, final SessionExchange exchange) {
         try {
-            return exchange.queries().reservations(em).stream().anyMatch(row -> row.version() == version);
+            return new ManagerQueries(exchange.queries())
+                    .reservations(em).stream().anyMatch(row -> row.version() == version);
         } catch (final StowageException refused) {
             if (refused.result() == ResultCode.UNKNOWN_EM) {
                 return false;

@@ -1,12 +1,12 @@
 package io.stowage.api;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.stowage.client.AsyncConnect;
 import io.stowage.client.StowageClient;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.FrameHandler;
-import io.stowage.client.frame.FrameReader;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.access.AsyncConnect;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -120,7 +120,7 @@ final class PooledSession implements AutoCloseable {
         host.awaitsEngine(true);
         final RelayedOrigins origins = host.context().sessions().relayedOrigins();
         final long ticket = origins.register(sessionKey.origin());
-        try (AsyncConnect connect = StowageClient.asyncConnect(host.newSession(sessionKey.role())
+        try (AsyncConnect connect = new AsyncConnect(host.newSession(sessionKey.role())
                 .senderId(sessionKey.sender())
                 .incarnation(ticket)
                 .connectTimeoutNs(timeout.toNanos()))) {

@@ -2,6 +2,7 @@ package io.stowage.api;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.CommandHeaderEncoder;
@@ -100,7 +101,7 @@ final class SessionExchange implements FrameTarget {
         final ConnectEmEncoder connect = new ConnectEmEncoder()
                 .wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder())
                 .reconnects(BooleanType.TRUE)
-                .capabilities(queries().emCapabilities().getOrDefault(em, 0L));
+                .capabilities(new ManagerQueries(queries()).emCapabilities().getOrDefault(em, 0L));
         connect.header().role(Role.EXTENT_MANAGER).sender(em).incarnation(incarnation);
         return headerOf(session.call(frame, HEADER_OFFSET + connect.encodedLength(), correlationId++))
                         .result()

@@ -219,7 +219,7 @@ class PermissionsTest {
             assertThatThrownBy(() -> BlockingOperator.connect(
                             eve.context(0)
                                     .role(Role.SERVICE_MANAGER)
-                                    .secret(Objects.requireNonNull(secrets.of(Role.SERVICE_MANAGER))),
+                                    .secretSupplier(Objects.requireNonNull(secrets.of(Role.SERVICE_MANAGER))::clone),
                             TIMEOUT_NS))
                     .hasMessageContaining("is revoked");
         }
@@ -296,7 +296,9 @@ class PermissionsTest {
                     .incarnation(1)
                     .connectTimeoutNs(TIMEOUT_NS)
                     .errorHandler(lost -> {});
-            return files.certificate() == null ? context.secret(Objects.requireNonNull(secrets.of(role))) : context;
+            return files.certificate() == null
+                    ? context.secretSupplier(Objects.requireNonNull(secrets.of(role))::clone)
+                    : context;
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.stowage.console;
 
-import io.stowage.client.MemberAnswer;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.members.MemberListFile;

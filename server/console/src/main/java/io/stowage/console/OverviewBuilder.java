@@ -3,9 +3,9 @@ package io.stowage.console;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
-import io.stowage.client.MemberAnswer;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.common.status.StatusSnapshot;
 import io.stowage.common.text.Json;
 import io.stowage.server.admin.HostView;

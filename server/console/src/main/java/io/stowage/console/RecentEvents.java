@@ -1,8 +1,9 @@
 package io.stowage.console;
 
-import io.stowage.client.blocking.AuditRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.AuditRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.Health;
@@ -51,7 +52,9 @@ final class RecentEvents {
 
     /** Returns the newest lines, newest first. {@code history} is null if the server keeps no events. */
     List<Line> read(final BlockingQueries state, final @Nullable EventHistory history, final Fleet fleet) {
-        state.audit(auditedPosition).ifPresent(trail -> trail.rows().forEach(this::remember));
+        new ClusterQueries(state)
+                .audit(auditedPosition)
+                .ifPresent(trail -> trail.rows().forEach(this::remember));
         final List<ChunkChange> changes = history == null
                 ? List.of()
                 : history.ofType(ChunkStateChangedDecoder.TEMPLATE_ID).stream()

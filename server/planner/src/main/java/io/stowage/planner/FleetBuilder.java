@@ -1,7 +1,7 @@
 package io.stowage.planner;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.LayoutRow;
+import io.stowage.client.blocking.internal.LayoutRow;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;

@@ -1,7 +1,7 @@
 package io.stowage.planner;
 
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.TargetRow;
+import io.stowage.client.blocking.internal.TargetRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.common.text.Json;
 import io.stowage.engine.state.Limits;

@@ -1,6 +1,6 @@
 package io.stowage.planner;
 
-import io.stowage.client.blocking.TargetRow;
+import io.stowage.client.blocking.internal.TargetRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.planner.inventory.PoolRedundancy;

@@ -1,12 +1,14 @@
 package io.stowage.planner;
 
-import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.DrainRow;
-import io.stowage.client.blocking.DrainShortfallRow;
-import io.stowage.client.blocking.DrainSurvivalRow;
-import io.stowage.client.blocking.TargetRow;
-import io.stowage.client.blocking.WidthsRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.DrainRow;
+import io.stowage.client.blocking.internal.DrainShortfallRow;
+import io.stowage.client.blocking.internal.DrainSurvivalRow;
+import io.stowage.client.blocking.internal.MoveQueries;
+import io.stowage.client.blocking.internal.TargetRow;
+import io.stowage.client.blocking.internal.WidthsRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Feasibility;
@@ -61,21 +63,23 @@ record Moves(
     /** Returns the moves, keyed by pool name and tier. The sandbox's lost chunks must also be REMOVING. */
     static Map<List<Object>, Moves> of(final Sandbox sandbox, final Fleet fleet, final InventorySummary summary) {
         final BlockingQueries queries = sandbox.queries();
-        final List<DrainRow> drains = queries.moves().drain(List.of());
-        final List<DrainShortfallRow> tight = queries.moves().drainShortfall(List.of()).stream()
-                .filter(row -> row.feasibility() == Feasibility.NOT_KNOWN && row.fitsBySums())
-                .toList();
-        final Map<List<Object>, Long> widths = queries.extentWidths().stream()
-                .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
-        final List<DrainSurvivalRow> obstacles = queries.moves().drainSurvival(List.of());
+        final List<DrainRow> drains = new MoveQueries(queries).drain(List.of());
+        final List<DrainShortfallRow> tight = new MoveQueries(queries)
+                .drainShortfall(List.of()).stream()
+                        .filter(row -> row.feasibility() == Feasibility.NOT_KNOWN && row.fitsBySums())
+                        .toList();
+        final Map<List<Object>, Long> widths = new CapacityQueries(queries)
+                .extentWidths().stream()
+                        .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
+        final List<DrainSurvivalRow> obstacles = new MoveQueries(queries).drainSurvival(List.of());
         final boolean nodesApart = MinSpread.isNode(queries.config());
         final Set<String> lostDisks = fleet.chunks().stream()
                 .filter(chunk -> chunk.health() == Health.LOST)
                 .map(chunk -> sandbox.diskNames().getOrDefault(chunk.chunk(), ""))
                 .collect(Collectors.toSet());
         final Map<List<Object>, Moves> all = new HashMap<>();
-        for (final BalanceRow pool : queries.moves().balance().pools()) {
-            final List<TargetRow> targets = queries.moves().targets(pool.pool(), pool.tier());
+        for (final BalanceRow pool : new MoveQueries(queries).balance().pools()) {
+            final List<TargetRow> targets = new MoveQueries(queries).targets(pool.pool(), pool.tier());
             final String name = fleet.poolName(pool.pool());
             final LossRisk risk = summary.volumes().isEmpty()
                     ? LossRisk.of(

@@ -1,6 +1,6 @@
 package io.stowage.planner;
 
-import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.blocking.internal.DrainRow;
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.common.text.Text;
 import io.stowage.planner.inventory.PoolRedundancy;

@@ -1,11 +1,13 @@
 package io.stowage.planner;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.SurvivalSpaceRow;
-import io.stowage.client.blocking.WidthsRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
+import io.stowage.client.blocking.internal.WidthsRow;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.common.status.SafetyJson;
@@ -65,12 +67,13 @@ record PoolFigures(
         final Map<List<Object>, List<SpaceRow>> rowsByPoolAndTier = queries.space().stream()
                 .filter(row -> row.capacity() > 0)
                 .collect(Collectors.groupingBy(row -> List.of(fleet.poolOf(row.chunk()), row.tier())));
-        final List<HeadroomRow> headrooms = queries.ignoringLicence().headroom();
-        final List<LossRow> losses = queries.worstLosses();
+        final List<HeadroomRow> headrooms = new CapacityQueries(UnlicensedChannel.around(queries)).headroom();
+        final List<LossRow> losses = new CapacityQueries(queries).worstLosses();
         final boolean areNodesApart = MinSpread.isNode(queries.config());
         final long extentBytes = ExtentSize.of(queries.config()).bytes();
-        final Map<List<Object>, Long> widths = queries.extentWidths().stream()
-                .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
+        final Map<List<Object>, Long> widths = new CapacityQueries(queries)
+                .extentWidths().stream()
+                        .collect(Collectors.toMap(row -> List.of(row.pool(), row.tier()), WidthsRow::widths));
         final SurvivalSpace survival = SurvivalSpace.of(queries);
         final List<PoolFigures> pools = new ArrayList<>();
         for (int i = 0; i < headrooms.size(); i++) {

@@ -1,7 +1,7 @@
 package io.stowage.planner;
 
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.common.text.Text;

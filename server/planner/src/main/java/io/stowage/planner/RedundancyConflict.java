@@ -1,6 +1,7 @@
 package io.stowage.planner;
 
-import io.stowage.client.blocking.WidthsRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.WidthsRow;
 import io.stowage.common.text.Text;
 import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.Inventory;
@@ -99,11 +100,12 @@ record RedundancyConflict(String pool, String warning) {
     /** Finds the pools whose extents have the width of {@code redundancy}, but survive fewer failures although intact. */
     static List<RedundancyConflict> ofReports(final Sandbox sandbox, final Redundancy redundancy) {
         final int expected = Math.min(MAX_REPORTED_FAILURES, redundancy.segments() - redundancy.dataSegments());
-        final List<WidthsRow> matching = sandbox.queries().extentWidths().stream()
-                .filter(row -> row.widths() == 1L << redundancy.segments())
-                .toList();
+        final List<WidthsRow> matching = new CapacityQueries(sandbox.queries())
+                .extentWidths().stream()
+                        .filter(row -> row.widths() == 1L << redundancy.segments())
+                        .toList();
         final Map<Integer, String> poolNames = new TreeMap<>();
-        sandbox.queries().headroom().forEach(row -> poolNames.put(row.pool(), row.name()));
+        new CapacityQueries(sandbox.queries()).headroom().forEach(row -> poolNames.put(row.pool(), row.name()));
         final List<RedundancyConflict> conflicts = new ArrayList<>();
         for (final PoolSafety pool : sandbox.reported().pools()) {
             final OptionalInt tolerated = pool.survives(DomainLevel.CHUNK);

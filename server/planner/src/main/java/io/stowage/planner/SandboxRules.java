@@ -1,7 +1,7 @@
 package io.stowage.planner;
 
-import io.stowage.client.blocking.LayoutRow;
-import io.stowage.client.blocking.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.LayoutRow;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.planner.inventory.Redundancy;

@@ -3,15 +3,19 @@ package io.stowage.planner;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LayoutRow;
 import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.PoolSettings;
-import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LayoutRow;
+import io.stowage.client.blocking.internal.MoveQueries;
+import io.stowage.client.blocking.internal.RulesStatus;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.Health;
@@ -61,21 +65,25 @@ public final class StateCopy {
         original = Fleet.of(server);
         settings = server.poolSettings();
 
-        layouts = server.survivalSpace();
+        layouts = new CapacityQueries(server).survivalSpace();
         spaceByChunk = server.space().stream().collect(Collectors.groupingBy(SpaceRow::chunk));
-        featureLevels = server.rules();
+        featureLevels = new ClusterQueries(server).rules();
         if (featureLevels.level() >= FeatureLevel.V0_3) {
-            server.extentWidths()
+            new CapacityQueries(server)
+                    .extentWidths()
                     .forEach(row -> widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), row.widths()));
-            server.moves().balance().pools().stream()
-                    .filter(pool -> pool.leftOutChunks() > 0)
-                    .flatMap(pool -> server.moves().targets(pool.pool(), pool.tier()).stream())
-                    .filter(row -> row.role() == BalanceRole.LEFT_OUT && row.capacityBytes() > 0)
-                    .forEach(row -> excludedFromBalance.add(row.chunk()));
+            new MoveQueries(server)
+                    .balance().pools().stream()
+                            .filter(pool -> pool.leftOutChunks() > 0)
+                            .flatMap(pool -> new MoveQueries(server).targets(pool.pool(), pool.tier()).stream())
+                            .filter(row -> row.role() == BalanceRole.LEFT_OUT && row.capacityBytes() > 0)
+                            .forEach(row -> excludedFromBalance.add(row.chunk()));
         } else if (reportsWidths()) {
-            server.worstLosses().stream()
-                    .filter(row -> row.widest() > 0)
-                    .forEach(row -> widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), 1L << row.widest()));
+            new CapacityQueries(server)
+                    .worstLosses().stream()
+                            .filter(row -> row.widest() > 0)
+                            .forEach(row ->
+                                    widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), 1L << row.widest()));
         }
     }
 
@@ -106,7 +114,7 @@ public final class StateCopy {
     public static Sandbox ofServer(final BlockingQueries server) {
         final StateCopy copy = new StateCopy(server, Set.of(), Map.of());
         final List<HeadroomRow> headrooms =
-                copy.reportsWidths() ? server.ignoringLicence().headroom() : List.of();
+                copy.reportsWidths() ? new CapacityQueries(UnlicensedChannel.around(server)).headroom() : List.of();
         final Sandbox sandbox = copy.build(0);
         sandbox.reported(DataSafety.of(server));
         copy.note(sandbox.notes());
@@ -280,7 +288,7 @@ public final class StateCopy {
      * differently.
      */
     private void noteFreeSpaceMismatch(final List<HeadroomRow> headrooms, final Sandbox sandbox) {
-        for (final HeadroomRow copied : sandbox.queries().headroom()) {
+        for (final HeadroomRow copied : new CapacityQueries(sandbox.queries()).headroom()) {
             headrooms.stream()
                     .filter(headroom -> headroom.name().equals(copied.name()) && headroom.tier() == copied.tier())
                     .filter(headroom ->

@@ -1,6 +1,6 @@
 package io.stowage.planner;
 
-import io.stowage.client.blocking.Survival;
+import io.stowage.client.blocking.internal.Survival;
 import io.stowage.planner.inventory.PoolRedundancy;
 import io.stowage.planner.inventory.Redundancy;
 import io.stowage.server.health.DomainLevel;

@@ -3,9 +3,9 @@ package io.stowage.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.stowage.client.blocking.SpreadRow;
-import io.stowage.client.blocking.Survival;
-import io.stowage.client.blocking.SurvivalRuleRow;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.Survival;
+import io.stowage.client.blocking.internal.SurvivalRuleRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Tier;

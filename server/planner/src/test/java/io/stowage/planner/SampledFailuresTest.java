@@ -3,7 +3,8 @@ package io.stowage.planner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -106,7 +107,7 @@ class SampledFailuresTest {
         local.require(local.submit(
                 local.begin(new ReportSpaceEndEncoder(), manager).version(1).encodedLength()));
         final int data = redundancy.dataSegments();
-        for (final HeadroomRow pool : cluster.queries().headroom()) {
+        for (final HeadroomRow pool : new CapacityQueries(cluster.queries()).headroom()) {
             for (int done = 0; done < extents; done += BATCH) {
                 final ReserveForAllocationWriter request = local.allocation(manager, 1);
                 request.item(SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL))

@@ -6,6 +6,8 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.OverrideRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Priority;
@@ -143,11 +145,11 @@ class SandboxTest {
                 assertThat(copy.queries().nodes()).isEqualTo(server.nodes());
                 assertThat(copy.queries().chunks()).isEqualTo(server.chunks());
                 assertThat(copy.queries().space()).isEqualTo(server.space());
-                assertThat(copy.queries().extentWidths())
-                        .isEqualTo(server.extentWidths())
+                assertThat(new CapacityQueries(copy.queries()).extentWidths())
+                        .isEqualTo(new CapacityQueries(server).extentWidths())
                         .anyMatch(row -> row.widths() == (1 << 3 | 1 << 9));
-                assertThat(copy.queries().moves().balance().pools())
-                        .isEqualTo(server.moves().balance().pools());
+                assertThat(new MoveQueries(copy.queries()).balance().pools())
+                        .isEqualTo(new MoveQueries(server).balance().pools());
                 original.reported(DataSafety.of(server));
                 assertThat(PoolFigures.of(copy)).hasSize(4).isEqualTo(PoolFigures.of(original));
             }

@@ -1,6 +1,6 @@
 package io.stowage.server.admin;
 
-import io.stowage.client.AddressCache;
+import io.stowage.client.internal.address.NameCache;
 import io.stowage.server.http.Route;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -34,7 +34,7 @@ public record AdminSettings(
     }
 
     InetSocketAddress address() {
-        return AddressCache.shared().socketAddress(host, port);
+        return NameCache.shared().socketAddress(host, port);
     }
 
     @Override

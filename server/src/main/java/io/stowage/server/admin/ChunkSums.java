@@ -4,9 +4,11 @@ import static io.stowage.server.admin.ClusterMetricsCollector.lower;
 
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.DiskRow;
 import io.stowage.client.blocking.IoLoad;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.DiskRow;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.QuerySender;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Health;
@@ -56,7 +58,7 @@ final class ChunkSums {
         final Int2IntHashMap groupOfChunk = new Int2IntHashMap(-1);
         final Map<List<String>, Integer> groupOfLabels = new HashMap<>();
         final List<String> labelNames = scope.labels();
-        state.readChunks(row -> {
+        new QuerySender(state).readChunks(row -> {
             final NodeLocation node = nodes.getOrDefault((int) row.node(), NodeLocation.UNKNOWN);
             final String pool = pools.getOrDefault((int) row.pool(), "");
             final List<String> labels = scope == Scope.RACK
@@ -71,7 +73,7 @@ final class ChunkSums {
             return null;
         });
         state.space().forEach(row -> add(groupOfChunk.get(row.chunk()), row));
-        state.disks(true).forEach(disk -> add(groupOfChunk.get(disk.chunk()), disk));
+        new FleetQueries(state).disks(true).forEach(disk -> add(groupOfChunk.get(disk.chunk()), disk));
         return this;
     }
 

@@ -1,21 +1,25 @@
 package io.stowage.server.admin;
 
 import io.stowage.client.StowageException;
-import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.DrainRow;
 import io.stowage.client.blocking.EmRow;
-import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.Licence;
-import io.stowage.client.blocking.PoolTiersRow;
-import io.stowage.client.blocking.PrefetchRow;
-import io.stowage.client.blocking.RecoveryRow;
-import io.stowage.client.blocking.ReservationRow;
-import io.stowage.client.blocking.SpreadRow;
-import io.stowage.client.blocking.SteeringStatus;
 import io.stowage.client.blocking.StopLock;
-import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.DrainRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.PoolTiersRow;
+import io.stowage.client.blocking.internal.PrefetchRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.blocking.internal.ReservationRow;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.SteeringStatus;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
+import io.stowage.client.blocking.internal.UsableRoomRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.server.health.DataSafety;
@@ -51,7 +55,7 @@ final class ClusterMetricsCollector {
 
     ClusterMetricsCollector(final BlockingQueries state, final MetricPage page) {
         // Use the same queries as the health findings, so that the pools are measured only once.
-        this.state = state.ignoringLicence();
+        this.state = UnlicensedChannel.around(state);
         this.page = page;
     }
 
@@ -72,13 +76,15 @@ final class ClusterMetricsCollector {
 
     void addCluster() {
         final ClusterStatus status = state.status();
-        final SteeringStatus steering = state.steering();
+        final SteeringStatus steering = new ClusterQueries(state).steering();
         page.add(Metrics.NODES, status.nodes());
         page.add(Metrics.ELIGIBLE, status.eligible());
         page.add(Metrics.DEGRADED_NODES, steering.poorNodes());
         page.add(Metrics.CUT_OFF_NODES, steering.nodesBehindUplinks());
-        page.add(Metrics.LEVEL, state.rules().level());
-        page.add(Metrics.REPORTS_OWED, state.emsThatOweReports().size());
+        page.add(Metrics.LEVEL, new ClusterQueries(state).rules().level());
+        page.add(
+                Metrics.REPORTS_OWED,
+                new ManagerQueries(state).emsThatOweReports().size());
         final Licence licence = state.licence();
         page.add(
                 Metrics.LICENCE_LEFT,
@@ -89,7 +95,7 @@ final class ClusterMetricsCollector {
     }
 
     void addMembers() {
-        for (final MemberStatus each : state.memberStatus()) {
+        for (final MemberStatus each : new ClusterQueries(state).memberStatus()) {
             final String member = Integer.toString(each.member());
             page.add(Metrics.MEMBER_LAG, (double) each.lagBytes(), member);
             page.add(Metrics.MEMBER_FREE, (double) each.freeBytes(), member);
@@ -103,8 +109,9 @@ final class ClusterMetricsCollector {
      */
     void addPools() {
         final boolean isRefused = state.licence().isExpiredAt(state.status().timeMs());
-        final Iterator<UsableRoomRow> usable = state.usableRoom().iterator();
-        for (final HeadroomRow row : state.headroom()) {
+        final Iterator<UsableRoomRow> usable =
+                new CapacityQueries(state).usableRoom().iterator();
+        for (final HeadroomRow row : new CapacityQueries(state).headroom()) {
             final String pool = row.name();
             final String tier = lower(row.tier());
             page.add(Metrics.POOL_NEW, isRefused ? 0 : row.newBytes(), pool, tier);
@@ -222,12 +229,13 @@ final class ClusterMetricsCollector {
                     .reduce(nowMs, Math::min);
             page.add(Metrics.EM_OLDEST, (nowMs - oldestMs) / MS_PER_SECOND, em);
         }
-        for (final PrefetchRow row : state.prefetched()) {
+        for (final PrefetchRow row : new ManagerQueries(state).prefetched()) {
             page.add(Metrics.EM_PREFETCHED, row.bytes(), Integer.toUnsignedString(row.em()));
         }
-        final List<RecoveryRow> recovery = state.recovery();
-        final Map<Integer, Long> unreported = MissingSegments.of(recovery, List.of(), state.holdings()).ems().stream()
-                .collect(Collectors.toMap(MissingSegments.EmCount::em, MissingSegments.EmCount::unreported));
+        final List<RecoveryRow> recovery = new ManagerQueries(state).recovery();
+        final Map<Integer, Long> unreported =
+                MissingSegments.of(recovery, List.of(), new ManagerQueries(state).holdings()).ems().stream()
+                        .collect(Collectors.toMap(MissingSegments.EmCount::em, MissingSegments.EmCount::unreported));
         for (final RecoveryRow row : recovery) {
             final String em = Integer.toUnsignedString(row.em());
             page.add(Metrics.EM_REPOSITIONS, row.repositions(), em);
@@ -242,7 +250,7 @@ final class ClusterMetricsCollector {
 
     private List<ReservationRow> reservations(final EmRow em) {
         try {
-            return em.versions() == 0 ? List.of() : state.reservations(em.em());
+            return em.versions() == 0 ? List.of() : new ManagerQueries(state).reservations(em.em());
         } catch (final StowageException removedMeanwhile) {
             return List.of();
         }

@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.TroubleKind;

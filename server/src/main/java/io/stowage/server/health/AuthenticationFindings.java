@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.TroubleKind;

@@ -1,7 +1,7 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.BalanceRow;
-import io.stowage.client.blocking.TargetRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.TargetRow;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

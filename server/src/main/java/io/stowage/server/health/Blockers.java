@@ -1,10 +1,13 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.MoverRow;
-import io.stowage.client.blocking.ObstacleRow;
-import io.stowage.client.blocking.RecoveryRow;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.MoveQueries;
+import io.stowage.client.blocking.internal.MoverRow;
+import io.stowage.client.blocking.internal.ObstacleRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.TroubleKind;
@@ -63,10 +66,10 @@ public final class Blockers {
     /** Queries the obstacles to drains in the pools with the given IDs. */
     public static Blockers of(final BlockingQueries state, final List<Integer> pools) {
         return new Blockers(
-                state.moves().movers(),
-                state.recovery(),
-                state.obstacles(),
-                state.troubles(),
+                new MoveQueries(state).movers(),
+                new ManagerQueries(state).recovery(),
+                new ManagerQueries(state).obstacles(),
+                new ClusterQueries(state).troubles(),
                 SettingText.of(state),
                 pools,
                 chunk -> ruleObstacle(SurvivalSpace.of(state), Fleet.of(state), chunk));

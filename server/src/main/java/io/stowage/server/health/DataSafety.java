@@ -2,12 +2,16 @@ package io.stowage.server.health;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.SpreadReporterRow;
-import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.StopLock;
-import io.stowage.client.blocking.Survival;
-import io.stowage.client.blocking.SurvivalRuleRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SpreadReporterRow;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.Survival;
+import io.stowage.client.blocking.internal.SurvivalRuleRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.SpreadReportState;
 import io.stowage.codecs.Tier;
@@ -39,7 +43,7 @@ public record DataSafety(
 
     /** Queries how many failures each pool's data survives, and who holds the lock for stopping nodes. */
     public static DataSafety of(final BlockingQueries state) {
-        return of(state, state.headroom());
+        return of(state, new CapacityQueries(state).headroom());
     }
 
     /**
@@ -50,7 +54,7 @@ public record DataSafety(
         final ClusterStatus status = state.status();
         final boolean hasSpreadReports = hasSpreadReports(state);
         final List<Counts> rows =
-                new ArrayList<>(hasSpreadReports ? state.safety().spreadWithRules(Counts::new) : List.of());
+                new ArrayList<>(hasSpreadReports ? new SpreadQueries(state).spreadWithRules(Counts::new) : List.of());
         for (final HeadroomRow headroomRow : headroom) {
             if (rows.stream()
                     .noneMatch(row ->
@@ -86,7 +90,7 @@ public record DataSafety(
      * 4, which has no such reports.
      */
     public static List<SpreadReporterRow> reporters(final BlockingQueries state) {
-        return hasSpreadReports(state) ? state.safety().reporters() : List.of();
+        return hasSpreadReports(state) ? new ManagerQueries(state).reporters() : List.of();
     }
 
     /** Returns the failure tolerance of a pool's tier; empty if that has neither capacity nor data. */
@@ -107,7 +111,7 @@ public record DataSafety(
     }
 
     private static boolean hasSpreadReports(final BlockingQueries state) {
-        return state.rules().level() >= FeatureLevel.V0_4;
+        return new ClusterQueries(state).rules().level() >= FeatureLevel.V0_4;
     }
 
     private static SpreadRow withoutCounts(final HeadroomRow headroomRow) {

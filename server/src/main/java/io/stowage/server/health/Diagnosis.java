@@ -2,9 +2,9 @@ package io.stowage.server.health;
 
 import io.stowage.client.ResultText;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.SilentChunk;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.SilentChunk;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;

@@ -1,7 +1,7 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.DiskRow;
+import io.stowage.client.blocking.internal.DiskRow;
 import io.stowage.codecs.Ailment;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.probe.DiskHealthReport;

@@ -1,7 +1,7 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.SpreadRow;
-import io.stowage.client.blocking.Survival;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.Survival;
 import java.util.Locale;
 
 /** The levels of failure domains for which failure tolerance is reported, the smallest first. */

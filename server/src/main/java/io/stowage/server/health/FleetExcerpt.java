@@ -2,13 +2,16 @@ package io.stowage.server.health;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.SelectedQueries;
-import io.stowage.client.blocking.SurvivalSpaceRow;
-import io.stowage.client.blocking.TroubleRow;
-import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
+import io.stowage.client.blocking.internal.SelectedQueries;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.TroubleRow;
+import io.stowage.client.blocking.internal.UsableRoomRow;
 import io.stowage.codecs.Selection;
 import io.stowage.codecs.TroubleKind;
 import java.util.LinkedHashMap;
@@ -35,15 +38,15 @@ final class FleetExcerpt {
 
     /** Queries the excerpt. {@code state} should be {@link BlockingQueries#cached}, because the caller needs the same replies. */
     static Fleet of(final BlockingQueries state, final Moves moves) {
-        final List<TroubleRow> faults = state.troubles();
+        final List<TroubleRow> faults = new ClusterQueries(state).troubles();
         if (faults.stream().anyMatch(FleetExcerpt::needsAllChunks)
                 || !moves.blocked().isEmpty()) {
             return Fleet.of(state);
         }
         final FleetExcerpt excerpt = new FleetExcerpt(state);
-        excerpt.addChunks(state.problems());
+        excerpt.addChunks(new FleetQueries(state).problems());
         if (!excerpt.chunks.isEmpty()) {
-            excerpt.addNodes(state.problems().nodes());
+            excerpt.addNodes(new FleetQueries(state).problems().nodes());
         }
         faults.forEach(fault -> excerpt.addChunk(chunkOf(fault)));
         excerpt.addWorstLosses();
@@ -66,15 +69,15 @@ final class FleetExcerpt {
     }
 
     private void addWorstLosses() {
-        final List<LossRow> losses = state.worstLosses();
+        final List<LossRow> losses = new CapacityQueries(state).worstLosses();
         final boolean areNodesApart = MinSpread.isNode(state.config());
-        for (final HeadroomRow tier : state.headroom()) {
+        for (final HeadroomRow tier : new CapacityQueries(state).headroom()) {
             final @Nullable WorstLoss worst = WorstLoss.of(tier, losses, Fleet.NONE, areNodesApart);
             if (worst == null || worst.isFullyRebuildable()) {
                 continue;
             }
             if (worst.needsWholePool()) {
-                addChunks(state.selected(Selection.POOL, tier.pool()));
+                addChunks(new FleetQueries(state).selected(Selection.POOL, tier.pool()));
             }
             addChunk(worst.loss().chunk());
         }
@@ -83,12 +86,12 @@ final class FleetExcerpt {
     /** Adds the pools for which a finding says which failure domains lack nodes or space under the survival rule. */
     private void addRuledPools() {
         final SurvivalSpace survival = SurvivalSpace.of(state);
-        for (final HeadroomRow tier : state.headroom()) {
+        for (final HeadroomRow tier : new CapacityQueries(state).headroom()) {
             final boolean mayBeNearlyFull =
                     tier.allocatedBytes() >= Diagnosis.NEARLY_FULL * (tier.allocatedBytes() + tier.newBytes());
             survival.of(tier.pool(), tier.tier())
                     .filter(row -> UnprotectedFindings.applies(row) || (survival.limitsDomains(row) && mayBeNearlyFull))
-                    .ifPresent(row -> addChunks(state.selected(Selection.POOL, row.pool())));
+                    .ifPresent(row -> addChunks(new FleetQueries(state).selected(Selection.POOL, row.pool())));
         }
     }
 
@@ -96,8 +99,8 @@ final class FleetExcerpt {
     private void addMissingNodes() {
         final List<Integer> missing = Stream.of(
                         chunks.values().stream().map(ChunkRow::node),
-                        state.usableRoom().stream().map(UsableRoomRow::strandedNode),
-                        state.survivalSpace().stream().map(SurvivalSpaceRow::fullDomainNode))
+                        new CapacityQueries(state).usableRoom().stream().map(UsableRoomRow::strandedNode),
+                        new CapacityQueries(state).survivalSpace().stream().map(SurvivalSpaceRow::fullDomainNode))
                 .flatMap(ids -> ids)
                 .filter(node -> node != 0 && !nodes.containsKey(node))
                 .distinct()
@@ -105,14 +108,14 @@ final class FleetExcerpt {
         if (missing.size() > MAX_LOOKUPS) {
             addNodes(state.nodes());
         } else {
-            missing.forEach(
-                    node -> addNodes(state.selected(Selection.NODE, node).nodes()));
+            missing.forEach(node -> addNodes(
+                    new FleetQueries(state).selected(Selection.NODE, node).nodes()));
         }
     }
 
     private void addChunk(final int id) {
         if (id != 0 && !chunks.containsKey(id)) {
-            addChunks(state.selected(Selection.CHUNK, id));
+            addChunks(new FleetQueries(state).selected(Selection.CHUNK, id));
         }
     }
 

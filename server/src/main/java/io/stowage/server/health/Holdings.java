@@ -2,8 +2,10 @@ package io.stowage.server.health;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HoldingRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.HoldingRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import java.util.HashMap;
@@ -39,8 +41,9 @@ public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks, Set<
                 .map(ChunkRow::chunk)
                 .collect(Collectors.toSet());
         final Map<Integer, Contents> chunks = new HashMap<>();
-        for (final SpaceRow row :
-                leaving.isEmpty() ? List.<SpaceRow>of() : state.problems().space()) {
+        for (final SpaceRow row : leaving.isEmpty()
+                ? List.<SpaceRow>of()
+                : new FleetQueries(state).problems().space()) {
             final Contents contents = new Contents(
                     row.segments(),
                     row.thickPending() + row.thickRx() + row.thinPending() + row.thinRx() + row.prefetched());
@@ -49,9 +52,11 @@ public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks, Set<
             }
         }
         return new Holdings(
-                state.holdings(),
+                new ManagerQueries(state).holdings(),
                 chunks,
-                leaving.isEmpty() ? Set.of() : Set.copyOf(state.problems().unexplainedChunks()));
+                leaving.isEmpty()
+                        ? Set.of()
+                        : Set.copyOf(new FleetQueries(state).problems().unexplainedChunks()));
     }
 
     Contents on(final ChunkRow chunk) {

@@ -1,7 +1,7 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.DrainRow;
-import io.stowage.client.blocking.HoldingRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.DrainRow;
+import io.stowage.client.blocking.internal.HoldingRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.TroubleKind;

@@ -1,8 +1,8 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.HoldingRow;
-import io.stowage.client.blocking.ObstacleRow;
-import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.internal.HoldingRow;
+import io.stowage.client.blocking.internal.ObstacleRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
 import io.stowage.codecs.Health;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.BalanceRow;
-import io.stowage.client.blocking.MoverRow;
-import io.stowage.client.blocking.TargetRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.MoverRow;
+import io.stowage.client.blocking.internal.TargetRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Reason;
 import java.util.List;

@@ -1,11 +1,13 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.DrainRow;
-import io.stowage.client.blocking.MoverRow;
-import io.stowage.client.blocking.TargetRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.DrainRow;
+import io.stowage.client.blocking.internal.MoveQueries;
+import io.stowage.client.blocking.internal.MoverRow;
+import io.stowage.client.blocking.internal.TargetRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.engine.state.FeatureLevel;
 import java.util.List;
@@ -32,21 +34,21 @@ public record Moves(
         if (!areSupported(state)) {
             return NONE;
         }
-        final List<BalanceRow> pools = state.moves().balance().pools();
+        final List<BalanceRow> pools = new MoveQueries(state).balance().pools();
         final boolean isQuiet =
                 status.removing() == 0 && pools.stream().allMatch(row -> row.state() == BalanceState.EVEN);
         return new Moves(
                 pools,
-                status.removing() == 0 ? List.of() : state.moves().drain(List.of()),
-                isQuiet ? List.of() : state.moves().movers(),
+                status.removing() == 0 ? List.of() : new MoveQueries(state).drain(List.of()),
+                isQuiet ? List.of() : new MoveQueries(state).movers(),
                 pools.stream()
                         .filter(row -> row.state() == BalanceState.BLOCKED)
                         .collect(Collectors.toMap(
-                                row -> row, row -> state.moves().targets(row.pool(), row.tier()))));
+                                row -> row, row -> new MoveQueries(state).targets(row.pool(), row.tier()))));
     }
 
     /** Returns whether the server's feature level supports queries about balancing and drains. */
     public static boolean areSupported(final BlockingQueries state) {
-        return state.rules().level() >= FeatureLevel.V0_3;
+        return new ClusterQueries(state).rules().level() >= FeatureLevel.V0_3;
     }
 }

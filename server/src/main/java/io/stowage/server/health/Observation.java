@@ -1,23 +1,29 @@
 package io.stowage.server.health;
 
-import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.ConfigRow;
-import io.stowage.client.blocking.DiskRow;
-import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.Licence;
-import io.stowage.client.blocking.LossRow;
-import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.RebuildLimitRow;
-import io.stowage.client.blocking.RecoveryRow;
-import io.stowage.client.blocking.SilentChunk;
-import io.stowage.client.blocking.SpreadRow;
-import io.stowage.client.blocking.SteeringStatus;
-import io.stowage.client.blocking.TroubleRow;
-import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.client.blocking.internal.CachingChannel;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.DiskRow;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.ObstacleRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.blocking.internal.SilentChunk;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.SteeringStatus;
+import io.stowage.client.blocking.internal.TroubleRow;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
+import io.stowage.client.blocking.internal.UsableRoomRow;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.MemberStatus;
@@ -86,7 +92,7 @@ public record Observation(
      * probe, because the state does not show which members are running.
      */
     public static Observation of(final BlockingQueries server, final List<MemberAnswer> members) {
-        final BlockingQueries state = server.ignoringLicence().cached();
+        final BlockingQueries state = CachingChannel.around(UnlicensedChannel.around(server));
         final long queriedMs = System.currentTimeMillis();
         final ClusterStatus status = state.status();
         final long skewMs = Math.max(queriedMs - status.timeMs(), status.timeMs() - System.currentTimeMillis());
@@ -98,7 +104,7 @@ public record Observation(
      * machine's clock at that time, so they cause no finding.
      */
     public static Observation ofPast(final BlockingQueries replayed) {
-        final BlockingQueries state = replayed.ignoringLicence().cached();
+        final BlockingQueries state = CachingChannel.around(UnlicensedChannel.around(replayed));
         return of(state, state.status(), 0, List.of());
     }
 
@@ -107,14 +113,14 @@ public record Observation(
             final ClusterStatus status,
             final long skewMs,
             final List<MemberAnswer> members) {
-        final List<LossRow> losses = state.worstLosses();
-        final List<TroubleRow> faults = state.troubles();
+        final List<LossRow> losses = new CapacityQueries(state).worstLosses();
+        final List<TroubleRow> faults = new ClusterQueries(state).troubles();
         final List<ConfigRow> config = state.config();
         final ExtentSize extent = ExtentSize.of(config);
         final Moves moves = Moves.of(state, status);
-        final List<DiskRow> degradedDisks = state.disks(true);
+        final List<DiskRow> degradedDisks = new FleetQueries(state).disks(true);
         final Fleet fleet = FleetExcerpt.of(state, moves);
-        final List<HeadroomRow> headroom = state.headroom();
+        final List<HeadroomRow> headroom = new CapacityQueries(state).headroom();
         final DataSafety safety = DataSafety.of(state, headroom);
         return new Observation(
                 status,
@@ -122,20 +128,22 @@ public record Observation(
                 state.licence(),
                 headroom,
                 losses,
-                status.disconnected() == 0 ? List.of() : state.problems().silentChunks(),
-                state.emsThatOweReports(),
+                status.disconnected() == 0
+                        ? List.of()
+                        : new FleetQueries(state).problems().silentChunks(),
+                new ManagerQueries(state).emsThatOweReports(),
                 faults,
                 members,
-                state.memberStatus(),
-                state.steering(),
-                state.recovery(),
+                new ClusterQueries(state).memberStatus(),
+                new ClusterQueries(state).steering(),
+                new ManagerQueries(state).recovery(),
                 state.rebuildLimits(),
-                state.obstacles(),
+                new ManagerQueries(state).obstacles(),
                 Holdings.of(state, fleet),
                 extent,
                 MinSpread.isNode(config),
                 SettingText.of(state),
-                state.usableRoom(),
+                new CapacityQueries(state).usableRoom(),
                 ThinSpace.of(state, headroom, losses, config),
                 SurvivalSpace.of(state),
                 moves,

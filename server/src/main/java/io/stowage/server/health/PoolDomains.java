@@ -1,8 +1,8 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.LayoutRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.LayoutRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;

@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.codecs.FailureDomain;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.SpreadRow;
-import io.stowage.client.blocking.SurvivalRuleRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.SurvivalRuleRow;
 import io.stowage.codecs.SurvivalRule;
 import java.util.Arrays;
 import java.util.Comparator;

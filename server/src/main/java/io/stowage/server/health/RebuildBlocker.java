@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
 import io.stowage.codecs.ConfigKey;
 import java.util.List;
 import java.util.Optional;

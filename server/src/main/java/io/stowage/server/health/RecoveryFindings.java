@@ -1,9 +1,9 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.RebuildLimitRow;
-import io.stowage.client.blocking.RecoveryRow;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ObstacleRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.TroubleKind;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.TroubleKind;

@@ -1,7 +1,7 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.LayoutRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.LayoutRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.SurvivalRule;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.codecs.SpreadReportState;
 import java.util.List;
 

@@ -2,8 +2,9 @@ package io.stowage.server.health;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ConfigRow;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
@@ -27,7 +28,7 @@ public record SurvivalSpace(
     public static SurvivalSpace of(final BlockingQueries state) {
         final List<ConfigRow> config = state.config();
         return new SurvivalSpace(
-                state.survivalSpace(),
+                new CapacityQueries(state).survivalSpace(),
                 MinSpread.isNode(config),
                 config.stream()
                         .filter(row -> row.key() == ConfigKey.HEADROOM_NEW_PPM)

@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.SurvivalRule;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.stowage.server.health;
 import static io.stowage.server.health.ApplicationFindings.concern;
 
 import io.stowage.client.ResultText;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.TableVersions;
 import java.util.List;

@@ -3,10 +3,11 @@ package io.stowage.server.health;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.ThinSpaceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
+import io.stowage.client.blocking.internal.ThinSpaceRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ThinLimit;
 import io.stowage.codecs.Tier;
@@ -39,7 +40,7 @@ public record ThinSpace(
             final List<HeadroomRow> headroom,
             final List<LossRow> losses,
             final List<ConfigRow> config) {
-        final List<ThinSpaceRow> totals = state.thinSpace();
+        final List<ThinSpaceRow> totals = new CapacityQueries(state).thinSpace();
         return totals.size() < headroom.size()
                 ? fromListings(state, headroom, losses, config)
                 : totals.stream()

@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.PoolTiersRow;
+import io.stowage.client.blocking.internal.PoolTiersRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Tier;
 import java.util.List;

@@ -1,9 +1,10 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.PoolTiersRow;
-import io.stowage.client.blocking.SpreadRow;
-import io.stowage.client.blocking.UsableSizeRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.PoolTiersRow;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.UsableSizeRow;
 import io.stowage.codecs.Tier;
 import java.util.List;
 
@@ -16,12 +17,13 @@ import java.util.List;
 public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety reports) {
     /** Returns each tier of each pool that has capacity or data; empty for a server older than version 0.4. */
     public static List<TierState> of(final BlockingQueries state, final DataSafety safety) {
-        final List<UsableSizeRow> sizes = state.usableSizes();
-        return state.poolTiers().stream()
-                .flatMap(pool -> safety.pools().stream()
-                        .filter(tier -> tier.row().pool() == pool.pool())
-                        .map(tier -> new TierState(pool, usableOf(pool, sizes), tier)))
-                .toList();
+        final List<UsableSizeRow> sizes = new CapacityQueries(state).usableSizes();
+        return new CapacityQueries(state)
+                .poolTiers().stream()
+                        .flatMap(pool -> safety.pools().stream()
+                                .filter(tier -> tier.row().pool() == pool.pool())
+                                .map(tier -> new TierState(pool, usableOf(pool, sizes), tier)))
+                        .toList();
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.PoolTiersRow;
-import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.internal.PoolTiersRow;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.codecs.BalanceState;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.blocking.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
 import io.stowage.codecs.ConfigKey;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package io.stowage.server.health;
 
-import io.stowage.client.MemberAnswer;
+import io.stowage.client.internal.access.MemberAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.stowage.server.health;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Tier;

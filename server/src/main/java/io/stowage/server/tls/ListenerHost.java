@@ -2,9 +2,9 @@ package io.stowage.server.tls;
 
 import io.aeron.Aeron;
 import io.aeron.CommonContext;
-import io.stowage.client.ServerChannel;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageClient;
+import io.stowage.client.internal.address.ServerChannel;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.server.datagram.DatagramHost;

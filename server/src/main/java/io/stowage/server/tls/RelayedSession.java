@@ -1,10 +1,10 @@
 package io.stowage.server.tls;
 
-import io.stowage.client.AsyncConnect;
 import io.stowage.client.StowageClient;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.access.AsyncConnect;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.wire.Templates;
@@ -55,7 +55,7 @@ final class RelayedSession implements TlsClientSession.Upstream, FrameHandler {
         host.awaitsEngine(true);
         // This incarnation does not reach the engine: each command carries the client's own.
         try {
-            this.connect = StowageClient.asyncConnect(
+            this.connect = new AsyncConnect(
                     host.newSession(claim.role()).senderId(claim.sender()).incarnation(ticket));
         } catch (final RuntimeException e) {
             releaseTicket();

@@ -1,7 +1,7 @@
 package io.stowage.server.tls;
 
-import io.stowage.client.AsyncConnect;
 import io.stowage.client.StowageClient;
+import io.stowage.client.internal.access.AsyncConnect;
 import io.stowage.codecs.Role;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
@@ -39,7 +39,7 @@ final class SessionProbe implements AutoCloseable {
             isProbing = true;
             host.context().media().wakeups().onControlActivity();
             try {
-                attempt = attempt == null ? StowageClient.asyncConnect(host.newSession(Role.OPERATOR)) : attempt;
+                attempt = attempt == null ? new AsyncConnect(host.newSession(Role.OPERATOR)) : attempt;
                 final StowageClient opened = attempt.poll();
                 if (opened == null) {
                     return;

@@ -1,6 +1,6 @@
 package io.stowage.server.tls;
 
-import io.stowage.client.AddressCache;
+import io.stowage.client.internal.address.NameCache;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.server.lifecycle.ServerException;
@@ -53,7 +53,7 @@ public record TlsEndpoint(String host, int port) {
      * @throws ServerException if it does not resolve.
      */
     public InetSocketAddress address() {
-        final InetSocketAddress address = AddressCache.shared().socketAddress(host, port);
+        final InetSocketAddress address = NameCache.shared().socketAddress(host, port);
         if (address.isUnresolved()) {
             throw new ServerException(
                     "cannot listen for TLS on '" + host + "': there is no such host; use an address of this machine");

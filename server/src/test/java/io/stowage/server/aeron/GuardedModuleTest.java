@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.cluster.ConsensusModule;
-import io.stowage.client.OwnDriver;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.config.MemberEndpoints;
 import java.nio.file.Path;

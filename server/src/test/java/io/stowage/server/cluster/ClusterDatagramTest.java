@@ -101,7 +101,7 @@ class ClusterDatagramTest {
                     .channel("datagram:localhost:" + members.datagramPort(former.memberId()))
                     .role(Role.CHUNK)
                     .incarnation(1)
-                    .secret(secret)
+                    .secretSupplier(secret::clone)
                     .connectTimeoutNs(TimeUnit.SECONDS.toNanos(2));
             assertThatExceptionOfType(StowageException.class)
                     .isThrownBy(() -> StowageClient.connect(atFormer).close())

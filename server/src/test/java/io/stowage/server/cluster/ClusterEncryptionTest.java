@@ -12,8 +12,9 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
-import io.stowage.client.OwnDriver;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.RevocationKind;
 import io.stowage.codecs.Role;
@@ -161,7 +162,8 @@ class ClusterEncryptionTest {
             createPool(cluster, "first");
             try (BlockingOperator operator = BlockingOperator.connect(cluster.session(), TimeUnit.MINUTES.toNanos(1))) {
                 cluster.await(
-                        () -> operator.rules().level() == operator.rules().newestLevel(),
+                        () -> new ClusterQueries(operator).rules().level()
+                                == new ClusterQueries(operator).rules().newestLevel(),
                         "the feature level does not rise");
                 operator.command(() -> operator.client().revoke(RevocationKind.SHARED, ""))
                         .orThrow();

@@ -70,7 +70,7 @@ class ClusterTlsTest {
                     .channel("tls:" + String.join(",", endpoints))
                     .tls(node)
                     .role(role)
-                    .secret(Objects.requireNonNull(secrets.of(role)))
+                    .secretSupplier(Objects.requireNonNull(secrets.of(role))::clone)
                     .errorHandler(lost -> {})
                     .connectTimeoutNs(TIMEOUT_NS);
             for (int i = 0; i < CHUNKS; i++) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.server.config.SyncLevel;
@@ -51,7 +52,8 @@ class DamagedStorageTest {
             cluster.await(() -> !new SnapshotStore(home).list().isEmpty(), "the journal is not replaced");
             try (BlockingOperator operator =
                     BlockingOperator.connect(cluster.session().role(Role.OPERATOR), TimeUnit.MINUTES.toNanos(1))) {
-                assertThat(operator.troubles()).anyMatch(fault -> fault.kind() == TroubleKind.STORAGE_DAMAGED);
+                assertThat(new ClusterQueries(operator).troubles())
+                        .anyMatch(fault -> fault.kind() == TroubleKind.STORAGE_DAMAGED);
             }
             createPool(cluster, "later");
             cluster.stop(0);

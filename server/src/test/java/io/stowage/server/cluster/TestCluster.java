@@ -233,7 +233,7 @@ public final class TestCluster implements AutoCloseable {
         return new SessionContext()
                 .channel("cluster:" + endpoints)
                 .aeronDirectoryName(driver.aeronDirectoryName())
-                .secret(Objects.requireNonNullElse(secrets.of(Role.OPERATOR), new byte[0]));
+                .secretSupplier(Objects.requireNonNullElse(secrets.of(Role.OPERATOR), new byte[0])::clone);
     }
 
     /** Returns the channel on which chunks connect to the members by datagrams. */

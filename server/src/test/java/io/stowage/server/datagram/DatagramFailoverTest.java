@@ -31,7 +31,7 @@ class DatagramFailoverTest implements ChunkListener {
     private final ChunkClient chunk = ChunkClient.asyncConnect(new ChunkClient.Context()
             .session(new SessionContext()
                     .channel("datagram:" + leader.endpoint() + "," + follower.endpoint())
-                    .secret(DatagramListenerFixture.SECRET)
+                    .secretSupplier(DatagramListenerFixture.SECRET::clone)
                     .incarnation(1)
                     .nanoClock(() -> nowNs)
                     .errorHandler(error -> errors.add(error.toString())))

@@ -182,7 +182,7 @@ class DelayedRepliesTest {
     private ChunkClient client(final SessionContext session) {
         return ChunkClient.asyncConnect(new ChunkClient.Context()
                 .session(session.channel("datagram:" + follower.endpoint() + "," + leader.endpoint())
-                        .secret(DatagramListenerFixture.SECRET)
+                        .secretSupplier(DatagramListenerFixture.SECRET::clone)
                         .incarnation(1)
                         .nanoClock(this::nowNs)
                         .errorHandler(error -> errors.add(String.valueOf(error.getMessage()))))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.Aeron;
 import io.aeron.Subscription;
-import io.stowage.client.OwnDriver;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNameResolver;

@@ -275,7 +275,7 @@ class StandbyConnectionsTest {
                     .session(new SessionContext()
                             .channel(channel)
                             .tls(node)
-                            .secret(SECRET)
+                            .secretSupplier(SECRET::clone)
                             .incarnation(1)
                             .nanoClock(() -> nowNs)
                             .errorHandler(error -> errors.add(error.toString())))

@@ -2,15 +2,14 @@ package io.stowage.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.AsyncConnect;
 import io.stowage.client.ChunkClient;
-import io.stowage.client.ConnectState;
 import io.stowage.client.SessionContext;
-import io.stowage.client.StowageClient;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
+import io.stowage.client.internal.access.AsyncConnect;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.codecs.Role;
 import io.stowage.faults.Authority;
 import java.io.IOException;
@@ -114,8 +113,7 @@ class TlsFailoverTest {
             // when operators connect later, then only they get a reply
             for (int i = 1; i <= 3; i++) {
                 assertThat(member.refusals).hasValue(i - 1);
-                try (AsyncConnect operator =
-                        StowageClient.asyncConnect(sessions.get().role(Role.OPERATOR))) {
+                try (AsyncConnect operator = new AsyncConnect(sessions.get().role(Role.OPERATOR))) {
                     final int replies = i;
                     await(() -> operator.poll() == null && member.refusals.get() >= replies);
                 }
@@ -140,7 +138,7 @@ class TlsFailoverTest {
                 ServerSocketChannel other = ServerSocketChannel.open()) {
             other.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                     .configureBlocking(false);
-            try (AsyncConnect chunk = StowageClient.asyncConnect(new SessionContext()
+            try (AsyncConnect chunk = new AsyncConnect(new SessionContext()
                     .channel("tls:localhost:" + leader.listener.port() + ",localhost:"
                             + other.socket().getLocalPort())
                     .tls(new TlsConnector(new TlsFiles(authority.ca(), null, null)))

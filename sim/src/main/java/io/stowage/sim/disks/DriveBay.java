@@ -2,10 +2,10 @@ package io.stowage.sim.disks;
 
 import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkMeasurement;
-import io.stowage.client.chunk.ChunkProtocol;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
+import io.stowage.client.chunk.internal.ChunkProtocol;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
@@ -167,7 +167,7 @@ final class DriveBay implements ChunkListener {
     private ChunkProtocol start(final Drive disk) {
         // Frames of a dead daemon must not overtake those of its successor at the same address.
         network.connections().stream().filter(old -> old.owner == address()).forEach(network::forget);
-        final ChunkProtocol started = new ChunkProtocol(
+        final ChunkProtocol started = ChunkProtocol.create(
                 SETTINGS,
                 new ChunkRegistration("m" + machine, ip, "z", "r" + machine, "", port, "", CAPACITY_BYTES, 0),
                 new CommandIdentity(Role.CHUNK, disk.id, incarnation()).cluster(World.CLUSTER_HIGH, World.CLUSTER_LOW),

@@ -1,7 +1,7 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ReserveAction;
+import io.stowage.client.space.internal.ManagerListener;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
@@ -11,14 +11,14 @@ import io.stowage.codecs.ResultCode;
  * Forwards a protocol's callbacks to a replaceable listener, so that they can be redirected when its process is
  * superseded.
  */
-final class ForwardingListener implements ExtentListener {
-    private ExtentListener listener;
+final class ForwardingListener implements ManagerListener {
+    private ManagerListener listener;
 
-    ForwardingListener(final ExtentListener listener) {
+    ForwardingListener(final ManagerListener listener) {
         this.listener = listener;
     }
 
-    void forwardTo(final ExtentListener another) {
+    void forwardTo(final ManagerListener another) {
         listener = another;
     }
 

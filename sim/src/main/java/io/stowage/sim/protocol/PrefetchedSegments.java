@@ -1,6 +1,7 @@
 package io.stowage.sim.protocol;
 
 import io.stowage.client.space.ExtentLedger;
+import io.stowage.client.space.internal.SpaceAccess;
 import io.stowage.sim.simulation.ExtentTable;
 import io.stowage.sim.simulation.Segment;
 import io.stowage.sim.simulation.World;
@@ -43,14 +44,14 @@ final class PrefetchedSegments {
      */
     void useAny(final ExtentLedger ledger, final ExtentTable table) {
         final Segment segment = removeAny();
-        ledger.usePrefetched(segment.chunk, segment.spaceClass(), segment.bytes);
+        SpaceAccess.INSTANCE.usePrefetched(ledger, segment.chunk, segment.spaceClass(), segment.bytes);
         segment.takenFromStock(ledger.version());
         table.add(segment);
     }
 
     void dropAny(final ExtentLedger ledger) {
         final Segment segment = removeAny();
-        ledger.dropPrefetched(segment.chunk, segment.spaceClass(), segment.bytes);
+        SpaceAccess.INSTANCE.dropPrefetched(ledger, segment.chunk, segment.spaceClass(), segment.bytes);
     }
 
     void dropAll(final ExtentLedger ledger) {

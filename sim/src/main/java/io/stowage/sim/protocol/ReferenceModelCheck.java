@@ -1,6 +1,6 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.CompleteRemovalDecoder;
 import io.stowage.codecs.ConfigKey;

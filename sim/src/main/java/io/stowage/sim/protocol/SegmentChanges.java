@@ -1,7 +1,7 @@
 package io.stowage.sim.protocol;
 
 import io.stowage.client.frame.OfferCode;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.sim.simulation.ExtentTable;
 import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.sim.simulation.Segment;
@@ -15,9 +15,9 @@ import java.util.List;
 final class SegmentChanges {
     private final World world;
     private final ExtentTable table;
-    private final ExtentProtocol protocol;
+    private final ManagerProtocol protocol;
 
-    SegmentChanges(final World world, final ExtentTable table, final ExtentProtocol protocol) {
+    SegmentChanges(final World world, final ExtentTable table, final ManagerProtocol protocol) {
         this.world = world;
         this.table = table;
         this.protocol = protocol;

@@ -1,6 +1,6 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.CommandKind;
 import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.sim.simulation.Mistake;
@@ -50,7 +50,7 @@ final class SimulatedCommands {
      * Registers the transfers between tiers that survived a crash with the new process's {@code protocol}, and drops
      * those that were waiting to start.
      */
-    void preload(final ExtentProtocol protocol) {
+    void preload(final ManagerProtocol protocol) {
         for (int i = 0; i < running.length; i++) {
             if (running[i] > 0) {
                 protocol.preloadCommands(SHARED.get(i).kind, SHARED.get(i).chunk, running[i]);
@@ -102,7 +102,7 @@ final class SimulatedCommands {
         }
     }
 
-    void work(final ExtentProtocol protocol) {
+    void work(final ManagerProtocol protocol) {
         final int i = world.below(SHARED.size());
         final Slots slots = SHARED.get(i);
         if (running[i] > 0 && (world.areFaultsStopped() || world.chance(100))) {
@@ -127,7 +127,7 @@ final class SimulatedCommands {
     }
 
     /** Aborts all running transfers between tiers, and returns their concurrency permits to {@code protocol}. */
-    void stop(final ExtentProtocol protocol) {
+    void stop(final ManagerProtocol protocol) {
         for (int i = 0; i < running.length; i++) {
             for (; running[i] > 0; running[i]--) {
                 if (!world.makes(Mistake.FORGOTTEN_COMMANDS)) {

@@ -2,12 +2,12 @@ package io.stowage.sim.protocol;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.space.ExtentLedger;
-import io.stowage.client.space.ExtentListener;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentState;
-import io.stowage.client.space.RepositionRequest;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.internal.ManagerListener;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionReplyDecoder;
@@ -29,7 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated extent manager that runs the SDK's real ledger and protocol. Only its extent table survives a crash. */
-final class SimulatedExtentManager implements ExtentListener {
+final class SimulatedExtentManager implements ManagerListener {
     private static final long NS_PER_MS = 1_000_000;
     private static final int NO_CHUNK = 0;
 
@@ -60,7 +60,7 @@ final class SimulatedExtentManager implements ExtentListener {
 
     private long incarnation;
     private ForwardingListener listener;
-    private ExtentProtocol protocol;
+    private ManagerProtocol protocol;
     private SegmentChanges changes;
     private @Nullable Connection connection;
     private @Nullable SupersededProcess superseded;
@@ -529,7 +529,7 @@ final class SimulatedExtentManager implements ExtentListener {
         world.seen.add("reply decided later");
     }
 
-    private ExtentProtocol newProtocol() {
+    private ManagerProtocol newProtocol() {
         final ExtentLedger ledger = new ExtentLedger(64);
         final boolean forgets = world.makes(Mistake.FORGOTTEN_SEGMENT);
         for (final Segment segment : table.segments().subList(forgets && !table.isEmpty() ? 1 : 0, table.size())) {
@@ -539,7 +539,7 @@ final class SimulatedExtentManager implements ExtentListener {
         }
         final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, id, incarnation)
                 .cluster(World.CLUSTER_HIGH, World.CLUSTER_LOW);
-        final ExtentProtocol started = new ExtentProtocol(workload.settings(), ledger, identity, listener);
+        final ManagerProtocol started = ManagerProtocol.create(workload.settings(), ledger, identity, listener);
         for (final Segment segment : table.segments()) {
             started.preloadReposition(segment.number(), segment.chunk, segment.spaceClass(), segment.bytes);
         }

@@ -1,9 +1,9 @@
 package io.stowage.sim.protocol;
 
-import io.stowage.client.space.ExtentListener;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.ReserveAction;
+import io.stowage.client.space.internal.ManagerListener;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.sim.simulation.Connection;
 import io.stowage.sim.simulation.Network;
@@ -14,17 +14,17 @@ import org.agrona.concurrent.UnsafeBuffer;
  * An extent manager process that keeps running, unaware that another process with the same incarnation has replaced it.
  * It sends reports over its old session, and releases whatever it is granted.
  */
-final class SupersededProcess implements ExtentListener {
+final class SupersededProcess implements ManagerListener {
     private static final long LIFE_NS = 3_000_000_000L;
 
     private final World world;
     private final Network network;
-    private final ExtentProtocol protocol;
+    private final ManagerProtocol protocol;
     private final Connection connection;
     private final long endsAtNs;
 
     SupersededProcess(
-            final World world, final Network network, final ExtentProtocol protocol, final Connection connection) {
+            final World world, final Network network, final ManagerProtocol protocol, final Connection connection) {
         this.world = world;
         this.network = network;
         this.protocol = protocol;

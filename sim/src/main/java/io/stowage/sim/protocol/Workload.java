@@ -1,9 +1,9 @@
 package io.stowage.sim.protocol;
 
 import io.stowage.client.space.ExtentSettings;
-import io.stowage.client.space.RepositionRequest;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.client.space.internal.RepositionRequest;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;

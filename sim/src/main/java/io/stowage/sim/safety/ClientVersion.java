@@ -1,6 +1,6 @@
 package io.stowage.sim.safety;
 
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.EmHeartbeatEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;

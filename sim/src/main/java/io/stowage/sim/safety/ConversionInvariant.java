@@ -1,6 +1,7 @@
 package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Conversion;
 import io.stowage.client.keeper.Extent;
@@ -168,11 +169,12 @@ final class ConversionInvariant {
     private boolean reportsObstacle(final ExtentApplication em, final ExtentPolicy policy) {
         return policy.isPinned()
                 ? em.keeper.policyStatus().refusedPins() > 0
-                : fleet.queries.troubles().stream()
-                        .anyMatch(row -> row.subject() == em.id
-                                && row.kind() == TroubleKind.POLICY_NOT_APPLIED
-                                && row.expected() != PolicyObstacle.UNKNOWN_LOCATION.value()
-                                && row.expected() != PolicyObstacle.REDUNDANCY.value());
+                : new ClusterQueries(fleet.queries)
+                        .troubles().stream()
+                                .anyMatch(row -> row.subject() == em.id
+                                        && row.kind() == TroubleKind.POLICY_NOT_APPLIED
+                                        && row.expected() != PolicyObstacle.UNKNOWN_LOCATION.value()
+                                        && row.expected() != PolicyObstacle.REDUNDANCY.value());
     }
 
     /**

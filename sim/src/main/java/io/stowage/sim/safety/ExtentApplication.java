@@ -3,11 +3,11 @@ package io.stowage.sim.safety;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentPolicy;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;
@@ -203,7 +203,7 @@ final class ExtentApplication {
     }
 
     private void receive() {
-        final ExtentProtocol protocol = keeper.protocol();
+        final ManagerProtocol protocol = keeper.protocol();
         if (connection == null && world.nowNs() >= connectAtNs) {
             final Connection opened = network.open(Role.EXTENT_MANAGER, id);
             connection = opened;

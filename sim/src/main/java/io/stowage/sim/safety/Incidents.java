@@ -1,6 +1,7 @@
 package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.StopMode;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.TroubleKind;
@@ -152,9 +153,11 @@ final class Incidents {
         simulation.runFor(REPORT_MS, false);
         for (final ExtentApplication em : failing) {
             world.seen.add("finding checked");
-            if (fleet.queries.troubles().stream()
-                    .noneMatch(row -> row.subject() == em.id
-                            && (row.kind() == TroubleKind.CALLS_FAILING || row.kind() == TroubleKind.COPIES_FAILING))) {
+            if (new ClusterQueries(fleet.queries)
+                    .troubles().stream()
+                            .noneMatch(row -> row.subject() == em.id
+                                    && (row.kind() == TroubleKind.CALLS_FAILING
+                                            || row.kind() == TroubleKind.COPIES_FAILING))) {
                 throw new InvariantBroken(
                         "S25",
                         "there is no finding although " + em.calls().alwaysFailing()

@@ -4,7 +4,9 @@ import static io.stowage.sim.safety.ExtentRecord.SEGMENT_BYTES;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.UsableSizeRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.UsableSizeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Health;
@@ -218,7 +220,7 @@ final class MoveInvariant {
                     "overfills the node");
         } else if (oracle.chunk(move.source).node() == move.node
                 && !hasOtherLocal
-                && server.disks(true).stream().noneMatch(disk -> disk.chunk() == move.source)) {
+                && new FleetQueries(server).disks(true).stream().noneMatch(disk -> disk.chunk() == move.source)) {
             require(fillPercent(move.source, move.tier, later, -1) >= KEPT_PERCENT, move, "evicts a local replica");
         }
     }
@@ -279,7 +281,7 @@ final class MoveInvariant {
     @Nullable
     String remoteExtent(final List<ExtentApplication> ems, final FleetOracle oracle) {
         final List<SpaceRow> space = server.space();
-        final List<UsableSizeRow> sizes = server.usableSizes();
+        final List<UsableSizeRow> sizes = new CapacityQueries(server).usableSizes();
         for (final ExtentApplication em : ems) {
             for (final ExtentRecord extent : em.table().values()) {
                 final int node = em.attachedNode(extent);

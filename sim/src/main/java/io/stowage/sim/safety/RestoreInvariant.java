@@ -1,6 +1,7 @@
 package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReportSpaceEndDecoder;
@@ -75,9 +76,10 @@ final class RestoreInvariant {
                     isOutdated() && waitedMs <= WAIT_MS + TOLERANCE_MS,
                     "the server still waits after " + waitedMs + " ms");
             require(
-                    server.troubles().stream()
-                            .anyMatch(row ->
-                                    row.kind() == TroubleKind.STATE_RESTORED && row.reason() == Reason.REPORTS_MISSING),
+                    new ClusterQueries(server)
+                            .troubles().stream()
+                                    .anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED
+                                            && row.reason() == Reason.REPORTS_MISSING),
                     "the server has no finding for its wait");
         } else if (FrameFields.isOk(reply) && isOutdated()) {
             require(waitedMs >= WAIT_MS - TOLERANCE_MS, "space is granted after " + waitedMs + " ms");

@@ -2,8 +2,10 @@ package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.SpreadReporterRow;
-import io.stowage.client.blocking.SurvivalRuleRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SpreadReporterRow;
+import io.stowage.client.blocking.internal.SurvivalRuleRow;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
@@ -153,13 +155,14 @@ final class RuleInvariant {
         if (!fleet.rules.areUsed() || !ems.stream().allMatch(em -> em.sent.isReportExact())) {
             return;
         }
-        final List<ExtentRecord> unmet = fleet.queries.safety().reporters().stream()
-                .filter(row -> row.state() == SpreadReportState.CURRENT)
-                .map(SpreadReporterRow::em)
-                .flatMap(em -> ems.get(em - 1).sent.atReport().values().stream())
-                .filter(extent -> !meets(extent))
-                .toList();
-        for (final SurvivalRuleRow row : fleet.queries.safety().survivalRules()) {
+        final List<ExtentRecord> unmet = new ManagerQueries(fleet.queries)
+                .reporters().stream()
+                        .filter(row -> row.state() == SpreadReportState.CURRENT)
+                        .map(SpreadReporterRow::em)
+                        .flatMap(em -> ems.get(em - 1).sent.atReport().values().stream())
+                        .filter(extent -> !meets(extent))
+                        .toList();
+        for (final SurvivalRuleRow row : new SpreadQueries(fleet.queries).survivalRules()) {
             final List<ExtentRecord> inRow = unmet.stream()
                     .filter(extent ->
                             extent.kind().pool() == row.pool() && extent.kind().tier() == row.tier())

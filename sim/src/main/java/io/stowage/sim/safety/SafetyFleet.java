@@ -1,8 +1,10 @@
 package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.DiskRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.DiskRow;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.QuerySender;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.ResultCode;
@@ -256,10 +258,11 @@ final class SafetyFleet {
 
     /** Returns the IDs of the chunks whose disks have a health score of 0 on the server. */
     List<Integer> failingChunks() {
-        return queries.disks(true).stream()
-                .filter(disk -> disk.score() == 0)
-                .map(DiskRow::chunk)
-                .toList();
+        return new FleetQueries(queries)
+                .disks(true).stream()
+                        .filter(disk -> disk.score() == 0)
+                        .map(DiskRow::chunk)
+                        .toList();
     }
 
     /** Shrinks the chunk's CAPACITY tier to the size of one segment. */
@@ -323,16 +326,17 @@ final class SafetyFleet {
             return oracle;
         }
         oracleAtPosition = server.position();
-        final List<ChunkFacts> chunks = queries.readChunks(row -> new ChunkFacts(
-                (int) row.chunk(),
-                (int) row.node(),
-                (int) row.pool(),
-                (int) row.zone(),
-                daemons.get((int) row.chunk() - 1).domains,
-                row.incarnation(),
-                row.health(),
-                row.adminState(),
-                row.isolation()));
+        final List<ChunkFacts> chunks = new QuerySender(queries)
+                .readChunks(row -> new ChunkFacts(
+                        (int) row.chunk(),
+                        (int) row.node(),
+                        (int) row.pool(),
+                        (int) row.zone(),
+                        daemons.get((int) row.chunk() - 1).domains,
+                        row.incarnation(),
+                        row.health(),
+                        row.adminState(),
+                        row.isolation()));
         if (!chunks.equals(oracle.chunks())) {
             oracle = new FleetOracle(chunks);
             changedAtNs = world.nowNs();

@@ -1,7 +1,9 @@
 package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
@@ -291,7 +293,7 @@ public final class SafetySimulation implements AutoCloseable {
         final FleetOracle oracle = fleet.oracle();
         // The survival check is the most expensive one, and little changes without faults, so it is then only sampled.
         if (!world.areFaultsStopped() || world.chance(100)) {
-            survivalInvariant.check(fleet.queries.safety(), oracle);
+            survivalInvariant.check(fleet.queries, oracle);
             ruleInvariant.checkCounts();
         }
         ruleInvariant.check();
@@ -367,12 +369,13 @@ public final class SafetySimulation implements AutoCloseable {
 
     /** After a restore, an interrupted copy and a wiped disk look like an old table. The finding advises a restart. */
     private void restartSuspects() {
-        fleet.queries.troubles().stream()
-                .filter(row -> row.kind() == TroubleKind.TABLE_SUSPECT && server.hasBackups())
-                .forEach(row -> {
-                    world.seen.add("suspect table restarted");
-                    ems.get(row.subject() - 1).restart();
-                });
+        new ClusterQueries(fleet.queries)
+                .troubles().stream()
+                        .filter(row -> row.kind() == TroubleKind.TABLE_SUSPECT && server.hasBackups())
+                        .forEach(row -> {
+                            world.seen.add("suspect table restarted");
+                            ems.get(row.subject() - 1).restart();
+                        });
     }
 
     private static InvariantBroken notHealed(final String invariant, final String what) {
@@ -391,7 +394,7 @@ public final class SafetySimulation implements AutoCloseable {
         final List<ExtentApplication> reporting =
                 ems.stream().filter(ExtentApplication::isCurrent).toList();
         if (reporting.size() == ems.size()
-                && !fleet.queries.safety().spread().stream().allMatch(SpreadRow::known)) {
+                && !new SpreadQueries(fleet.queries).spread().stream().allMatch(SpreadRow::known)) {
             return notHealed("S3", "the survival is not known");
         }
         final List<SpaceRow> space = fleet.queries.space();

@@ -2,6 +2,7 @@ package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.StopRequest;
 import io.stowage.client.blocking.StopResult;
+import io.stowage.client.blocking.internal.QuerySender;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
@@ -99,7 +100,7 @@ final class StopOperator {
         level = 2 + world.below(3);
         final int domainId = !world.chance(300)
                 ? 0
-                : fleet.queries
+                : new QuerySender(fleet.queries)
                         .readChunks(row -> (int) (level == 2 ? row.brick() : level == 3 ? row.rack() : row.zone()))
                         .get(chunk.id() - 1);
         domain = domainId == 0 ? "" : chunk.domains().get(level);

@@ -3,10 +3,12 @@ package io.stowage.sim.safety;
 import static io.stowage.sim.safety.FleetOracle.LEVELS;
 import static io.stowage.sim.safety.FleetOracle.MAX_LOSSES;
 
-import io.stowage.client.blocking.SafetyQueries;
-import io.stowage.client.blocking.SpreadReporterRow;
-import io.stowage.client.blocking.SpreadRow;
-import io.stowage.client.blocking.Survival;
+import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SpreadReporterRow;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.Survival;
 import io.stowage.codecs.SpreadReportState;
 import io.stowage.sim.simulation.InvariantBroken;
 import io.stowage.sim.simulation.World;
@@ -26,12 +28,13 @@ final class SurvivalInvariant {
         this.deadline = deadline;
     }
 
-    void check(final SafetyQueries server, final FleetOracle oracle) {
-        final List<Integer> current = server.reporters().stream()
-                .filter(row -> row.state() == SpreadReportState.CURRENT)
-                .map(SpreadReporterRow::em)
-                .toList();
-        for (final SpreadRow row : server.spread()) {
+    void check(final BlockingQueries server, final FleetOracle oracle) {
+        final List<Integer> current = new ManagerQueries(server)
+                .reporters().stream()
+                        .filter(row -> row.state() == SpreadReportState.CURRENT)
+                        .map(SpreadReporterRow::em)
+                        .toList();
+        for (final SpreadRow row : new SpreadQueries(server).spread()) {
             final List<ExtentRecord> reported = new ArrayList<>();
             final List<ExtentRecord> due = new ArrayList<>();
             for (final ExtentApplication em : ems) {

@@ -2,9 +2,10 @@ package io.stowage.sim.safety;
 
 import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.UsableSizeRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.PoolTiersRow;
+import io.stowage.client.blocking.internal.UsableSizeRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.Health;
@@ -63,8 +64,9 @@ final class TierInvariant {
     void onTick(final FleetOracle oracle) {
         reducedPools.clear();
         noteReducedPools(oracle);
-        final Iterator<UsableSizeRow> sizes = server.usableSizes().iterator();
-        for (final PoolTiersRow pool : server.poolTiers()) {
+        final Iterator<UsableSizeRow> sizes =
+                new CapacityQueries(server).usableSizes().iterator();
+        for (final PoolTiersRow pool : new CapacityQueries(server).poolTiers()) {
             final long usableBytes = sizes.next().performanceBytes();
             final double fill = percent(pool.performanceAllocatedBytes(), usableBytes);
             final DrainMode least = minMode(pool, usableBytes);
@@ -120,11 +122,13 @@ final class TierInvariant {
         if (item.priority() == Priority.PRIORITIZED) {
             granted.stream().flatMap(chunk -> server.space(chunk).stream()).forEach(TierInvariant::checkShare);
         } else if (item.purpose() == Purpose.ELEVATE && !reducedPools.contains((int) item.pool())) {
-            server.poolTiers().stream()
-                    .filter(pool -> pool.pool() == item.pool())
-                    .forEach(pool -> require(
-                            percent(pool.performanceAllocatedBytes(), pool.performanceBytes()) <= ELEVATE_PERCENT,
-                            "an extent is elevated into " + pool));
+            new CapacityQueries(server)
+                    .poolTiers().stream()
+                            .filter(pool -> pool.pool() == item.pool())
+                            .forEach(pool -> require(
+                                    percent(pool.performanceAllocatedBytes(), pool.performanceBytes())
+                                            <= ELEVATE_PERCENT,
+                                    "an extent is elevated into " + pool));
         }
         if (item.purpose() == Purpose.RECLASSIFY) {
             final List<Integer> existing = new ArrayList<>();

@@ -1,7 +1,8 @@
 package io.stowage.sim.safety;
 
-import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.PoolTiersRow;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.sim.safety.FleetOracle.ChunkFacts;
@@ -23,7 +24,7 @@ final class UsableSpaceInvariant {
      * Called after each tick.
      */
     static void check(final SafetyFleet fleet) {
-        for (final PoolTiersRow pool : fleet.queries.poolTiers()) {
+        for (final PoolTiersRow pool : new CapacityQueries(fleet.queries).poolTiers()) {
             if (pool.performanceAllocatedBytes() > pool.pinnedBytes()) {
                 final long usableBytes = usableAtMost(pool, fleet);
                 if (pool.drain().value()
@@ -52,10 +53,11 @@ final class UsableSpaceInvariant {
         }
         final long[] free =
                 freeByHost.values().stream().mapToLong(Long::longValue).sorted().toArray();
-        final long placeableWidths = fleet.queries.extentWidths().stream()
-                .filter(row -> row.pool() == pool.pool() && row.tier() == Tier.PERFORMANCE)
-                .mapToLong(row -> row.widths() & ((2L << free.length) - 1))
-                .sum();
+        final long placeableWidths = new CapacityQueries(fleet.queries)
+                .extentWidths().stream()
+                        .filter(row -> row.pool() == pool.pool() && row.tier() == Tier.PERFORMANCE)
+                        .mapToLong(row -> row.widths() & ((2L << free.length) - 1))
+                        .sum();
         if (placeableWidths == 0) {
             return Long.MAX_VALUE;
         }

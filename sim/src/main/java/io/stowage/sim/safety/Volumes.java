@@ -86,7 +86,8 @@ final class Volumes {
         for (int volume = 0; volume < COUNT; volume++) {
             final ExtentPolicy was = policies[volume];
             if (was.capacity() != null) {
-                policies[volume] = new ExtentPolicy(was.attachedNode(), was.preferredZone(), null, was.capacity());
+                policies[volume] = new ExtentPolicy(
+                        was.attachedNode(), was.preferredZone(), null, was.capacity(), was.hasStrictSpread());
                 changedAtNs[volume] = world.nowNs();
             }
         }
@@ -100,7 +101,8 @@ final class Volumes {
             if (kind != null && kind.dataShards() == 0 && kind.segments() > 1) {
                 final ExtentKind lower =
                         new ExtentKind(kind.spaceClass(), kind.segmentBytes(), kind.segments() - 1, 0, kind.pool(), 0);
-                policies[volume] = new ExtentPolicy(was.attachedNode(), was.preferredZone(), was.performance(), lower);
+                policies[volume] = new ExtentPolicy(
+                        was.attachedNode(), was.preferredZone(), was.performance(), lower, was.hasStrictSpread());
                 changedAtNs[volume] = world.nowNs();
             }
         }

@@ -1,7 +1,7 @@
 package io.stowage.sim.simulation;
 
-import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.FreeForAllocationDecoder;

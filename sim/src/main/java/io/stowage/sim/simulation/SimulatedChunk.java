@@ -2,12 +2,12 @@ package io.stowage.sim.simulation;
 
 import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkMeasurement;
-import io.stowage.client.chunk.ChunkProtocol;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
+import io.stowage.client.chunk.internal.ChunkProtocol;
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
@@ -238,7 +238,7 @@ public final class SimulatedChunk implements ChunkListener {
     }
 
     private ChunkProtocol newProtocol() {
-        return new ChunkProtocol(
+        return ChunkProtocol.create(
                 SETTINGS,
                 registration,
                 new CommandIdentity(Role.CHUNK, id, incarnation).cluster(World.CLUSTER_HIGH, World.CLUSTER_LOW),

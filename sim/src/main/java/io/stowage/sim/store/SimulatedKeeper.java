@@ -11,8 +11,9 @@ import io.stowage.client.keeper.PolicyStatus;
 import io.stowage.client.keeper.TieredDisks;
 import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.SpaceAccess;
 import io.stowage.memory.MemoryTable;
 import io.stowage.sim.store.MemoryDisks.Disk;
 import io.stowage.sim.store.MemoryDisks.Name;
@@ -38,7 +39,7 @@ public final class SimulatedKeeper {
     private final MemoryApplication application;
     private final NanoClock clock;
     private @Nullable Keeper keeper;
-    private @Nullable ExtentProtocol protocol;
+    private @Nullable ManagerProtocol protocol;
 
     /**
      * Creates an empty extent table, and disks for the chunk IDs 1 to {@code chunks}, whose ports must equal their IDs.
@@ -113,12 +114,12 @@ public final class SimulatedKeeper {
         disks.forgetCalls();
         application.table = application.table.asOnDisk();
         keeper = new Keeper(wrappedTable, wrappedDisks, application.settings, errors);
-        protocol = new ExtentProtocol(settings, keeper.ledger(), identity, keeper);
+        protocol = ManagerProtocol.create(settings, keeper.ledger(), identity, keeper);
         keeper.attach(protocol);
     }
 
     /** Returns the protocol of the running process, which the caller connects to a network. */
-    public ExtentProtocol protocol() {
+    public ManagerProtocol protocol() {
         return Objects.requireNonNull(protocol);
     }
 
@@ -173,7 +174,7 @@ public final class SimulatedKeeper {
 
     /** Returns the bytes of the prefetched segments of a space class on a chunk. */
     public long prefetchedBytes(final int chunk, final int spaceClass) {
-        return keeper().ledger().prefetchedBytes(chunk, spaceClass);
+        return SpaceAccess.INSTANCE.prefetchedBytes(keeper().ledger(), chunk, spaceClass);
     }
 
     /** Updates which disks are up, and runs the disk operations that are due. */

@@ -2,12 +2,12 @@ package io.stowage.sim.tables;
 
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.Role;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** One process of the extent manager: the real keeper and protocol, with a session to the server. */
 abstract class KeeperProcess implements FrameSink {
     final Keeper keeper;
-    final ExtentProtocol protocol;
+    final ManagerProtocol protocol;
     final NanoClock clock;
 
     /** 0 while it is disconnected. */
@@ -44,7 +44,7 @@ abstract class KeeperProcess implements FrameSink {
         this.cluster = cluster;
         this.keeper = keeper;
         this.clock = clock;
-        protocol = new ExtentProtocol(
+        protocol = ManagerProtocol.create(
                 new ExtentSettings(),
                 keeper.ledger(),
                 new CommandIdentity(Role.EXTENT_MANAGER, Cluster.EM, cluster.nextSession()).cluster(1, 2),

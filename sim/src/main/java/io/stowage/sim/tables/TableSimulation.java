@@ -1,6 +1,6 @@
 package io.stowage.sim.tables;
 
-import io.stowage.client.frame.Refusal;
+import io.stowage.client.internal.frame.Refusal;
 import io.stowage.client.keeper.RebuildPlan;
 import io.stowage.client.keeper.TableIdentity;
 import io.stowage.codecs.wire.TableVersions;

@@ -1,6 +1,7 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.memory.DelayedTable;
 import io.stowage.memory.DelayedTable.Fate;
@@ -91,6 +92,7 @@ abstract class AsyncTableFixture {
 
     final List<TroubleKind> findings() {
         store.runFor(3_000);
-        return store.queries().troubles().stream().map(TroubleRow::kind).toList();
+        return new ClusterQueries(store.queries())
+                .troubles().stream().map(TroubleRow::kind).toList();
     }
 }

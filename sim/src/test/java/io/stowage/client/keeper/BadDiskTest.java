@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.client.keeper.internal.copy.SourceChoice;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
@@ -37,7 +38,7 @@ class BadDiskTest extends StoreFixture {
                 .hasSizeBetween(1, 8)
                 .allMatch(extent -> store.keeper.isCopying(extent.id()));
         store.runFor(3 * Store.COMPARE_MS);
-        assertThat(store.queries().slots().values()).allMatch(slots -> slots == 0);
+        assertThat(new FleetQueries(store.queries()).slots().values()).allMatch(slots -> slots == 0);
         assertThat(store.table.extentsOn(1)).isNotEmpty().allMatch(extent -> store.keeper.isCopying(extent.id()));
     }
 

@@ -2,7 +2,8 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.sim.store.MemoryDisks.Disk;
@@ -69,7 +70,7 @@ class KeeperBalanceTest {
     }
 
     private BalanceRow balance() {
-        return store.queries().moves().balance().pools().getFirst();
+        return new MoveQueries(store.queries()).balance().pools().getFirst();
     }
 
     private void writeUntilEven() {

@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.sim.store.Store;
@@ -66,9 +67,9 @@ class KeeperBlockedRepairTest {
     void shouldPreviewADrainWithinTheNodeAsFeasible() {
         loseThirdNode();
 
-        assertThat(store.queries().moves().drain(List.of(1)).getFirst().feasible())
+        assertThat(new MoveQueries(store.queries()).drain(List.of(1)).getFirst().feasible())
                 .isTrue();
-        assertThat(store.queries().moves().drain(List.of(2)).getFirst().feasible())
+        assertThat(new MoveQueries(store.queries()).drain(List.of(2)).getFirst().feasible())
                 .isFalse();
     }
 

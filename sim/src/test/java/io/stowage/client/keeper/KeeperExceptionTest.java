@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
@@ -147,13 +148,13 @@ class KeeperExceptionTest {
         assertThat(store.keeper.isCopying(id)).isTrue();
         assertThat(disks.deletions).isZero();
         store.assertNothingIsUnderCounted();
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .extracting(TroubleRow::kind, TroubleRow::expected, TroubleRow::found)
                 .containsExactly(tuple(TroubleKind.CALLS_FAILING, (long) ApplicationCall.SAVE.value(), id));
 
         recover();
         assertThat(store.extent(id).kind()).isEqualTo(CODED);
-        assertThat(store.queries().troubles()).isEmpty();
+        assertThat(new ClusterQueries(store.queries()).troubles()).isEmpty();
     }
 
     @ParameterizedTest
@@ -259,7 +260,7 @@ class KeeperExceptionTest {
 
         store.await("it is rebuilt", store::isFullyRedundant);
         store.runFor(30_000);
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .extracting(TroubleRow::kind, TroubleRow::expected)
                 .containsExactly(tuple(TroubleKind.CALLS_FAILING, (long) ApplicationCall.POLICY.value()));
     }

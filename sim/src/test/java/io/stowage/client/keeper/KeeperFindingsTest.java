@@ -8,7 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.stowage.client.StowageException;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.client.keeper.internal.calls.CallFailures;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.ChunksReplyEncoder;
@@ -41,13 +42,15 @@ class KeeperFindingsTest {
     }
 
     private static void assertReported(final Store in, final TroubleKind kind, final long expected, final long found) {
-        assertThat(in.queries().troubles())
+        assertThat(new ClusterQueries(in.queries()).troubles())
                 .extracting(TroubleRow::kind, TroubleRow::expected, TroubleRow::found)
                 .containsExactly(tuple(kind, expected, found));
     }
 
     private void awaitNoFinding() {
-        store.await("the finding ends", () -> store.queries().troubles().isEmpty());
+        store.await(
+                "the finding ends",
+                () -> new ClusterQueries(store.queries()).troubles().isEmpty());
     }
 
     @Test
@@ -58,7 +61,7 @@ class KeeperFindingsTest {
         cluster.setPolicy(ids, ExtentPolicy.of(CODED));
         store.runFor(35_000);
 
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .extracting(TroubleRow::kind, TroubleRow::found)
                 .containsExactly(tuple(TroubleKind.COPIES_FAILING, 10L));
         cluster.disks.of(1).refusesWrites = false;
@@ -91,7 +94,7 @@ class KeeperFindingsTest {
 
         for (int second = 0; second < 20; second++) {
             store.runFor(1_000);
-            assertThat(store.queries().troubles()).isNotEmpty();
+            assertThat(new ClusterQueries(store.queries()).troubles()).isNotEmpty();
         }
     }
 
@@ -128,7 +131,7 @@ class KeeperFindingsTest {
         cluster.disks.extraDelayMs = 400_000;
         cluster.setPolicy(cluster.fill(1, ExtentPolicy.of(FAST)), ExtentPolicy.of(CODED));
         store.runFor(290_000);
-        assertThat(store.queries().troubles()).isEmpty();
+        assertThat(new ClusterQueries(store.queries()).troubles()).isEmpty();
         store.runFor(30_000);
 
         assertReported(store, TroubleKind.CALLS_FAILING, ApplicationCall.CONVERT.value(), cluster.lastId());
@@ -153,7 +156,7 @@ class KeeperFindingsTest {
         final List<Long> ids =
                 cluster.fill(3, ExtentPolicy.of(FAST).attachedTo(4).preferZone(cluster.zoneOf(1)));
         store.runFor(20_000);
-        assertThat(store.queries().troubles()).isEmpty();
+        assertThat(new ClusterQueries(store.queries()).troubles()).isEmpty();
 
         store.server.require(store.server.removeChunk(store.operator, 4));
         store.runFor(120_000);

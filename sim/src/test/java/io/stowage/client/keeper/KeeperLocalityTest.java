@@ -6,6 +6,7 @@ import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static io.stowage.client.keeper.PolicyCluster.PERIOD_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.client.keeper.PolicyCluster.Change;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.BalanceState;
@@ -110,7 +111,8 @@ class KeeperLocalityTest {
         final int copies = cluster.disks.copies.size();
         store.runFor(100 * PERIOD_MS);
         assertThat(cluster.disks.copies).hasSize(copies);
-        assertThat(store.queries().moves().balance().pools()).allMatch(row -> row.state() == BalanceState.EVEN);
+        assertThat(new MoveQueries(store.queries()).balance().pools())
+                .allMatch(row -> row.state() == BalanceState.EVEN);
         cluster.awaitConsistent();
     }
 

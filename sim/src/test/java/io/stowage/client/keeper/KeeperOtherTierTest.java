@@ -6,6 +6,7 @@ import static io.stowage.client.keeper.PolicyCluster.PINNED;
 import static io.stowage.client.keeper.PolicyCluster.TIERED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.sim.store.Store;
 import java.io.IOException;
 import java.util.List;
@@ -69,8 +70,10 @@ class KeeperOtherTierTest {
         store.await("both run", () -> cluster.disks.running.size() == 2);
         store.runFor(10_000);
 
-        assertThat(store.queries().recovery().getFirst().missingOneLeft()).isEqualTo(2);
-        assertThat(store.queries().recovery().getFirst().waitingForSpace()).isZero();
+        assertThat(new ManagerQueries(store.queries()).recovery().getFirst().missingOneLeft())
+                .isEqualTo(2);
+        assertThat(new ManagerQueries(store.queries()).recovery().getFirst().waitingForSpace())
+                .isZero();
     }
 
     @Test
@@ -88,8 +91,10 @@ class KeeperOtherTierTest {
         store.await("it runs", () -> cluster.disks.running.size() == 1);
         store.runFor(10_000);
 
-        assertThat(store.queries().recovery().getFirst().missingAtRisk()).isPositive();
-        assertThat(store.queries().recovery().getFirst().waitingForSpace()).isZero();
+        assertThat(new ManagerQueries(store.queries()).recovery().getFirst().missingAtRisk())
+                .isPositive();
+        assertThat(new ManagerQueries(store.queries()).recovery().getFirst().waitingForSpace())
+                .isZero();
     }
 
     @Test

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.keeper.internal.Keeper;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.Role;
 import io.stowage.sim.store.Store;
 import java.util.Collection;
@@ -115,7 +115,7 @@ class KeeperPollTest {
             store.settings.maxCopies = 16;
             store.settings.compareIntervalNs = Long.MAX_VALUE / 4;
             store.keeper = new Keeper(table, table, store.settings, _ -> {});
-            store.protocol = new ExtentProtocol(
+            store.protocol = ManagerProtocol.create(
                     new ExtentSettings(),
                     store.keeper.ledger(),
                     new CommandIdentity(Role.EXTENT_MANAGER, Store.EM, 1_000).cluster(1, 2),

@@ -5,11 +5,13 @@ import static io.stowage.sim.store.Store.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.AllocatedItem;
-import io.stowage.client.blocking.PrefetchRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.client.blocking.StopResult;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.PrefetchRow;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.space.ExtentLedger;
+import io.stowage.client.space.internal.SpaceAccess;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.PrefetchQueryDecoder;
 import io.stowage.codecs.Reason;
@@ -135,8 +137,8 @@ class KeeperPrefetchTest {
                                         == store.table.extentsOn(row.chunk()).size()
                                 && row.thick() + row.thinNominal() == row.segments() * MIB
                                 && row.prefetched()
-                                        == ledger.prefetchedBytes(row.chunk(), Store.THICK)
-                                                + ledger.prefetchedBytes(row.chunk(), Store.THIN)
+                                        == SpaceAccess.INSTANCE.prefetchedBytes(ledger, row.chunk(), Store.THICK)
+                                                + SpaceAccess.INSTANCE.prefetchedBytes(ledger, row.chunk(), Store.THIN)
                                 && row.allocated() == row.thick() + row.prefetched()));
         assertThat(total(SpaceRow::prefetched))
                 .isEqualTo(store.keeper.prefetchStatus().bytes());
@@ -163,7 +165,8 @@ class KeeperPrefetchTest {
         store.runFor(120_000);
 
         assertThat(requestedExtents).containsExactly(64L);
-        assertThat(store.queries().prefetched()).containsExactly(new PrefetchRow(Store.EM, 192, 192 * MIB));
+        assertThat(new ManagerQueries(store.queries()).prefetched())
+                .containsExactly(new PrefetchRow(Store.EM, 192, 192 * MIB));
         assertThat(total(SpaceRow::prefetched)).isEqualTo(192 * MIB);
         assertThat(total(SpaceRow::allocated)).isEqualTo(192 * MIB);
         assertThat(total(SpaceRow::segments) + total(SpaceRow::thinNominal)).isZero();
@@ -294,7 +297,8 @@ class KeeperPrefetchTest {
                     final ReportSpreadDecoder report = new ReportSpreadDecoder().wrapAndApplyHeader(frame, 0, header);
                     report.rows().forEach(_ -> {});
                     if (report.checks().count() > 0) {
-                        heldAtAnswers.add(store.keeper.ledger().prefetchedBytes(CHUNK, Store.THICK));
+                        heldAtAnswers.add(
+                                SpaceAccess.INSTANCE.prefetchedBytes(store.keeper.ledger(), CHUNK, Store.THICK));
                     }
                 }
             }
@@ -372,7 +376,7 @@ class KeeperPrefetchTest {
         store.runFor(2_000);
 
         assertThat(total(SpaceRow::allocated)).isEqualTo(15 * MIB);
-        assertThat(store.queries().prefetched()).isEmpty();
+        assertThat(new ManagerQueries(store.queries()).prefetched()).isEmpty();
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.Survival;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.MoveQueries;
+import io.stowage.client.blocking.internal.Survival;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
@@ -74,7 +76,7 @@ class KeeperSpreadTest {
     }
 
     private BalanceState balance() {
-        return store.queries().moves().balance().pools().getFirst().state();
+        return new MoveQueries(store.queries()).balance().pools().getFirst().state();
     }
 
     @Test
@@ -95,7 +97,8 @@ class KeeperSpreadTest {
         assertThat(store.spread().racks().none()).isEqualTo(inOneRack).isPositive();
         assertThat(store.spread().nodes()).isEqualTo(new Survival(0, 0, EXTENTS, 0));
         assertThat(store.spread().repair()).isEqualTo(BalanceState.TOPOLOGY_CHANGING);
-        assertThat(store.queries().headroom().getFirst().losableRacks()).isZero();
+        assertThat(new CapacityQueries(store.queries()).headroom().getFirst().losableRacks())
+                .isZero();
     }
 
     @ParameterizedTest

@@ -4,13 +4,15 @@ import static io.stowage.sim.store.Store.MIB;
 import static io.stowage.sim.store.Store.REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.client.keeper.internal.allocation.Stock;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.client.space.internal.SpaceAccess;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.MessageHeaderDecoder;
-import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.PlacementCheckReplyDecoder;
 import io.stowage.codecs.PrefetchReplyDecoder;
+import io.stowage.codecs.PrefetchReplyEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Tier;
@@ -136,7 +138,7 @@ class KeeperStockTest {
         }
 
         assertThat(mostDropped).isBetween(1L, 512L);
-        assertThat(store.keeper.ledger().prefetchedBytes(2, REPLICAS.spaceClass()))
+        assertThat(SpaceAccess.INSTANCE.prefetchedBytes(store.keeper.ledger(), 2, REPLICAS.spaceClass()))
                 .isZero();
     }
 
@@ -147,7 +149,8 @@ class KeeperStockTest {
 
         store.disks.of(2).reportsFailure = true;
         store.await(
-                "its score is 0", () -> store.queries().disks(false).stream().anyMatch(row -> row.score() == 0));
+                "its score is 0",
+                () -> new FleetQueries(store.queries()).disks(false).stream().anyMatch(row -> row.score() == 0));
         store.runFor(3_000);
 
         assertThat(takeAll(PLAIN)).allMatch(extent -> extent.indexOf(2) < 0);
@@ -231,7 +234,10 @@ class KeeperStockTest {
                 final int template = new MessageHeaderDecoder().wrap(frame, 0).templateId();
                 assertThat(template).isNotEqualTo(PlacementCheckReplyDecoder.TEMPLATE_ID);
                 if (template == PrefetchReplyDecoder.TEMPLATE_ID) {
-                    new MessageHeaderEncoder().wrap(frame, 0).version(4);
+                    // As at feature level 4.
+                    new PrefetchReplyEncoder()
+                            .wrap(frame, MessageHeaderDecoder.ENCODED_LENGTH)
+                            .fingerprint(0);
                 }
             }
         };

@@ -5,7 +5,9 @@ import static io.stowage.client.keeper.PolicyCluster.TIERED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.StowageException;
-import io.stowage.client.blocking.SurvivalRuleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SurvivalRuleRow;
 import io.stowage.client.keeper.PolicyCluster.Change;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
@@ -83,7 +85,7 @@ class KeeperSurvivalRuleTest {
     private SurvivalRuleRow counts() {
         store.runFor(3_000);
         store.await("it is reported", () -> store.spread().known());
-        return store.queries().safety().survivalRules().getFirst();
+        return new SpreadQueries(store.queries()).survivalRules().getFirst();
     }
 
     private StowageException refusalOf(final ExtentPolicy policy) {
@@ -100,7 +102,7 @@ class KeeperSurvivalRuleTest {
     }
 
     private void assertObstacle(final PolicyObstacle obstacle) {
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .anyMatch(row -> row.kind() == TroubleKind.POLICY_NOT_APPLIED && row.expected() == obstacle.value());
     }
 

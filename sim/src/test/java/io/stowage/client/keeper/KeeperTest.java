@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.stowage.client.StowageException;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
@@ -78,7 +80,7 @@ class KeeperTest {
             copying.accept((int) extents.stream()
                     .filter(extent -> store.keeper.isCopying(extent.id()))
                     .count());
-            assertThat(store.queries().recovery()).allMatch(row -> row.repositions() <= bound);
+            assertThat(new ManagerQueries(store.queries()).recovery()).allMatch(row -> row.repositions() <= bound);
             return store.table.extentsOn(1).isEmpty();
         });
 
@@ -135,14 +137,16 @@ class KeeperTest {
         disk.isUp = false;
         store.write(extent.id());
         store.runFor(40_000);
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .extracting(TroubleRow::kind, TroubleRow::subject, TroubleRow::found, TroubleRow::expected)
                 .containsExactly(tuple(TroubleKind.SEGMENTS_STALE, Store.EM, 1L, (long) disk.chunk));
         disk.isUp = true;
         store.awaitConsistent();
 
         assertThat(store.extent(extent.id()).segments()).isEqualTo(extent.segments());
-        store.await("nothing more is reported", () -> store.queries().troubles().isEmpty());
+        store.await(
+                "nothing more is reported",
+                () -> new ClusterQueries(store.queries()).troubles().isEmpty());
     }
 
     @Test
@@ -264,14 +268,17 @@ class KeeperTest {
 
         for (int second = 0; second < 20; second++) {
             store.runFor(1_000);
-            assertThat(store.queries().recovery().getFirst().missing()).isEqualTo(1);
+            assertThat(new ManagerQueries(store.queries()).recovery().getFirst().missing())
+                    .isEqualTo(1);
         }
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .extracting(TroubleRow::kind, TroubleRow::found)
                 .containsExactly(tuple(TroubleKind.COPIES_FAILING, 1L));
         store.disks.all.values().forEach(disk -> disk.refusesReads = false);
         store.awaitConsistent();
-        store.await("nothing more is reported", () -> store.queries().troubles().isEmpty());
+        store.await(
+                "nothing more is reported",
+                () -> new ClusterQueries(store.queries()).troubles().isEmpty());
     }
 
     @Test
@@ -402,7 +409,7 @@ class KeeperTest {
 
         assertThat(store.disks.deletions).isZero();
         assertThat(store.keeper.status().unknown()).isEqualTo(30);
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .extracting(TroubleRow::kind, TroubleRow::found)
                 .containsExactly(tuple(TroubleKind.SEGMENTS_UNKNOWN, 30L));
     }
@@ -503,7 +510,8 @@ class KeeperTest {
         disks.forEach(disk -> disk.files.clear());
         store.await(
                 "health knows",
-                () -> store.queries().troubles().stream().anyMatch(fault -> fault.kind() == TroubleKind.SEGMENTS_GONE));
+                () -> new ClusterQueries(store.queries())
+                        .troubles().stream().anyMatch(fault -> fault.kind() == TroubleKind.SEGMENTS_GONE));
         assertThat(store.keeper.status().lost()).isEqualTo(1);
 
         disks.forEach(disk -> disk.put(extent.id(), extent.generation()));

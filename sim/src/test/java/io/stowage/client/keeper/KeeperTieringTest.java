@@ -10,7 +10,8 @@ import static io.stowage.client.keeper.PolicyCluster.WINDOW_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.StowageException;
-import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.CreatePoolEncoder;
 import io.stowage.codecs.DrainMode;
@@ -54,11 +55,12 @@ class KeeperTieringTest {
     }
 
     private SpreadRow.Tiering reported() {
-        return store.queries().safety().spread().stream()
-                .filter(row -> row.tier() == Tier.PERFORMANCE)
-                .map(SpreadRow::tiering)
-                .findFirst()
-                .orElse(SpreadRow.Tiering.NONE);
+        return new SpreadQueries(store.queries())
+                .spread().stream()
+                        .filter(row -> row.tier() == Tier.PERFORMANCE)
+                        .map(SpreadRow::tiering)
+                        .findFirst()
+                        .orElse(SpreadRow.Tiering.NONE);
     }
 
     @Test

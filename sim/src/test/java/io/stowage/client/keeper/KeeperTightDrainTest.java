@@ -3,7 +3,8 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.blocking.internal.DrainRow;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.PauseRebalanceEncoder;
@@ -39,7 +40,8 @@ class KeeperTightDrainTest {
     }
 
     private DrainRow drain() {
-        final DrainRow preview = store.queries().moves().drain(List.of(1)).getFirst();
+        final DrainRow preview =
+                new MoveQueries(store.queries()).drain(List.of(1)).getFirst();
         assertThat(preview.feasible()).isTrue();
         store.server.require(store.server.removeChunk(store.operator, 1));
         store.await("it is empty", () -> store.table.extentsOn(1).isEmpty());

@@ -6,7 +6,8 @@ import static io.stowage.client.keeper.PolicyCluster.TIERED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.PolicyObstacle;
@@ -52,7 +53,7 @@ class KeeperUrgencyTest {
         store.runFor(90_000);
 
         assertThat(cluster.disks.conversions).isEmpty();
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .extracting(TroubleRow::kind, TroubleRow::expected, TroubleRow::found)
                 .containsExactly(tuple(TroubleKind.POLICY_NOT_APPLIED, (long) PolicyObstacle.SPREAD.value(), 20L));
 
@@ -60,7 +61,7 @@ class KeeperUrgencyTest {
         cluster.awaitKind(ids, sinks ? CODED : FAST);
         cluster.awaitConsistent();
         assertThat(cluster.disks.copies).isEmpty();
-        assertThat(store.queries().troubles()).isEmpty();
+        assertThat(new ClusterQueries(store.queries()).troubles()).isEmpty();
     }
 
     @Test

@@ -1,7 +1,8 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.PoolTiersRow;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.ConfigKey;
@@ -202,7 +203,7 @@ final class PolicyCluster implements AutoCloseable {
     }
 
     PoolTiersRow tiers() {
-        return store.queries().poolTiers().getFirst();
+        return new CapacityQueries(store.queries()).poolTiers().getFirst();
     }
 
     double fastPercent() {

@@ -2,11 +2,12 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.RecoveryRow;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.keeper.internal.Keeper;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
 import io.stowage.sim.store.Store;
@@ -234,7 +235,8 @@ class RepairBacklogTest {
 
         loseWithoutSlots(3);
 
-        run(() -> store.queries().obstacles().stream().anyMatch(row -> row.unrecoverable() == lost));
+        run(() ->
+                new ManagerQueries(store.queries()).obstacles().stream().anyMatch(row -> row.unrecoverable() == lost));
         assertThat(store.keeper.lostExtents()).hasSize(lost);
     }
 
@@ -269,7 +271,7 @@ class RepairBacklogTest {
         store.settings.balances = false;
         store.settings.compareIntervalNs = Long.MAX_VALUE / 4;
         store.keeper = new Keeper(table, table, store.settings, _ -> {});
-        store.protocol = new ExtentProtocol(
+        store.protocol = ManagerProtocol.create(
                 new ExtentSettings(),
                 store.keeper.ledger(),
                 new CommandIdentity(Role.EXTENT_MANAGER, Store.EM, 1_000).cluster(1, 2),
@@ -307,7 +309,7 @@ class RepairBacklogTest {
     }
 
     private RecoveryRow recovery() {
-        return store.queries().recovery().getFirst();
+        return new ManagerQueries(store.queries()).recovery().getFirst();
     }
 
     private static long usedHeap() {

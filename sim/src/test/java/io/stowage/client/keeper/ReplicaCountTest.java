@@ -2,6 +2,7 @@ package io.stowage.client.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.StopAnswer;
@@ -71,7 +72,7 @@ class ReplicaCountTest extends StoreFixture {
     private void assertNotApplied(final PolicyObstacle obstacle) {
         final Map<Name, Long> before = files();
         store.runFor(90_000);
-        assertThat(store.queries().troubles())
+        assertThat(new ClusterQueries(store.queries()).troubles())
                 .singleElement()
                 .matches(row -> row.kind() == TroubleKind.POLICY_NOT_APPLIED && row.expected() == obstacle.value());
         assertThat(files()).isEqualTo(before);

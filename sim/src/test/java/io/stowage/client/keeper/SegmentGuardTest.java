@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.codecs.CompleteRemovalEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.ResultCode;
@@ -387,7 +388,7 @@ class SegmentGuardTest extends StoreFixture {
         start(right);
 
         assertThat(findings()).contains(TroubleKind.REPORT_REFUSED);
-        assertThat(store.queries().safety().unexplained()).containsOnlyKeys(1, 2, 3);
+        assertThat(new FleetQueries(store.queries()).unexplained()).containsOnlyKeys(1, 2, 3);
     }
 
     @Test

@@ -1,7 +1,8 @@
 package io.stowage.client.keeper;
 
-import io.stowage.client.blocking.TroubleRow;
-import io.stowage.client.frame.Refusal;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
+import io.stowage.client.internal.frame.Refusal;
 import io.stowage.client.space.ExtentState;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Tier;
@@ -182,6 +183,7 @@ abstract class StoreFixture {
 
     final List<TroubleKind> findings() {
         store.runFor(3_000);
-        return store.queries().troubles().stream().map(TroubleRow::kind).toList();
+        return new ClusterQueries(store.queries())
+                .troubles().stream().map(TroubleRow::kind).toList();
     }
 }

@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.client.keeper.RebuildPlan.Outcome;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
@@ -59,7 +60,8 @@ class TableRebuildTest extends StoreFixture {
         assertThat(files()).isEqualTo(before);
         assertThat(store.extent(1).currentChunks()).isEmpty();
         assertThat(store.keeper.lostExtents()).containsExactly(1L);
-        assertThat(store.queries().obstacles().getFirst().unrecoverable()).isPositive();
+        assertThat(new ManagerQueries(store.queries()).obstacles().getFirst().unrecoverable())
+                .isPositive();
     }
 
     private List<Disk> writeShards(final ExtentKind kind) {

@@ -4,7 +4,8 @@ import static io.stowage.client.keeper.PolicyCluster.CODED;
 import static io.stowage.client.keeper.PolicyCluster.FAST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.reconcile.DiskComparison;
 import io.stowage.codecs.TroubleKind;
@@ -96,7 +97,9 @@ class UnlistedSegmentsTest {
         assertThat(store.extent(ID)).isEqualTo(old);
         assertIntact(old);
         assertThat(store.errors).anyMatch(error -> error.contains("does not list the new segment"));
-        assertThat(store.queries().troubles()).extracting(TroubleRow::kind).contains(TroubleKind.COPIES_FAILING);
+        assertThat(new ClusterQueries(store.queries()).troubles())
+                .extracting(TroubleRow::kind)
+                .contains(TroubleKind.COPIES_FAILING);
         dropCopies(false);
         awaitKind(to);
         store.awaitConsistent();

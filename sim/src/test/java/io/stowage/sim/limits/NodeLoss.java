@@ -1,14 +1,14 @@
 package io.stowage.sim.limits;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -304,14 +304,14 @@ final class NodeLoss implements LocalEngine.Observer, AutoCloseable {
     private final class Manager implements ExtentListener, FrameSink {
         private final int id;
         private final boolean hangs;
-        private final ExtentProtocol protocol;
+        private final ManagerProtocol protocol;
         private final Queue<UnsafeBuffer> inbox = new ArrayDeque<>();
 
         Manager(final int id, final boolean hangs) {
             this.id = id;
             this.hangs = hangs;
             final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, id, 1).cluster(1, 2);
-            protocol = new ExtentProtocol(new ExtentSettings(), new ExtentLedger(64), identity, this);
+            protocol = ManagerProtocol.create(new ExtentSettings(), new ExtentLedger(64), identity, this);
         }
 
         void receive(final DirectBuffer buffer, final int offset, final int length) {

@@ -3,12 +3,12 @@ package io.stowage.sim.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ReserveAction;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ClusterStartEncoder;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.ConfigKey;
@@ -175,7 +175,7 @@ class QuotaTest {
         private final Map<Slots, Integer> waiting = new HashMap<>();
         private final List<UnsafeBuffer> incoming = new ArrayList<>();
         private final List<UnsafeBuffer> outgoing = new ArrayList<>();
-        private ExtentProtocol protocol;
+        private ManagerProtocol protocol;
         private long incarnation = 1;
         private long session;
 
@@ -185,12 +185,12 @@ class QuotaTest {
             protocol = start();
         }
 
-        private ExtentProtocol start() {
+        private ManagerProtocol start() {
             session = ++world.session;
             incoming.clear();
             final CommandIdentity identity =
                     new CommandIdentity(Role.EXTENT_MANAGER, id, incarnation).cluster(HIGH, LOW);
-            final ExtentProtocol started = new ExtentProtocol(
+            final ManagerProtocol started = ManagerProtocol.create(
                     new ExtentSettings()
                             .heartbeatIntervalNs(1_000_000_000)
                             .requestTimeoutNs(5_000_000_000L)

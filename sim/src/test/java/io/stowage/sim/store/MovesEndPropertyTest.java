@@ -2,7 +2,8 @@ package io.stowage.sim.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.DrainFillRow;
+import io.stowage.client.blocking.internal.DrainFillRow;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.codecs.BalanceState;
@@ -140,10 +141,10 @@ class MovesEndPropertyTest {
         final Store store = cluster.store;
 
         final Feasibility answer =
-                store.queries().moves().drainShortfall(ids).getFirst().feasibility();
+                new MoveQueries(store.queries()).drainShortfall(ids).getFirst().feasibility();
         final boolean fits = cluster.oracle().fitsWithout(Set.copyOf(ids), 0);
         final boolean displacesRebuilds = cluster.oracle().displacesRebuilds(Set.copyOf(ids));
-        final List<DrainFillRow> bounds = store.queries().moves().drainFill(ids);
+        final List<DrainFillRow> bounds = new MoveQueries(store.queries()).drainFill(ids);
         count(answer.name());
         if (answer == Feasibility.NOT_KNOWN
                 && !hasDead

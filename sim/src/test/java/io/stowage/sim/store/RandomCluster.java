@@ -2,7 +2,8 @@ package io.stowage.sim.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.BalanceRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
@@ -244,7 +245,7 @@ final class RandomCluster implements AutoCloseable {
     }
 
     BalanceRow balance() {
-        return store.queries().moves().balance().pools().getFirst();
+        return new MoveQueries(store.queries()).balance().pools().getFirst();
     }
 
     MoveOracle oracle() {

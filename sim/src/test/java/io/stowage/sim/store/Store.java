@@ -2,11 +2,13 @@ package io.stowage.sim.store;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.StopRequest;
 import io.stowage.client.blocking.StopResult;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
@@ -16,9 +18,10 @@ import io.stowage.client.keeper.RebuildPlan;
 import io.stowage.client.keeper.TableRebuild;
 import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.SpaceClass;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.SpaceAccess;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
@@ -118,7 +121,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
 
     public LocalEngine server;
     public Keeper keeper;
-    public ExtentProtocol protocol;
+    public ManagerProtocol protocol;
 
     private final Map<Integer, Long> fences = new HashMap<>();
     private final Queue<UnsafeBuffer> toServer = new ArrayDeque<>();
@@ -263,7 +266,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     }
 
     public SpreadRow spread() {
-        return queries().safety().spread().getFirst();
+        return new SpreadQueries(queries()).spread().getFirst();
     }
 
     /**
@@ -292,9 +295,9 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
         return new Keeper(table, disks, settings, error -> errors.add(error.getMessage()));
     }
 
-    private ExtentProtocol newProtocol() {
+    private ManagerProtocol newProtocol() {
         final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, EM, session).cluster(1, 2);
-        final ExtentProtocol started = new ExtentProtocol(new ExtentSettings(), keeper.ledger(), identity, keeper);
+        final ManagerProtocol started = ManagerProtocol.create(new ExtentSettings(), keeper.ledger(), identity, keeper);
         keeper.attach(started);
         return started;
     }
@@ -525,14 +528,14 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
                 return false;
             }
         }
-        return queries().slots().values().stream().allMatch(slots -> slots == 0);
+        return new FleetQueries(queries()).slots().values().stream().allMatch(slots -> slots == 0);
     }
 
     /** Returns the bytes that the extent manager has reserved in advance in the chunk and tier of {@code row}. */
     private long stockBytes(final SpaceRow row) {
         return IntStream.range(0, SpaceClass.COUNT)
                 .filter(spaceClass -> SpaceClass.tier(spaceClass) == row.tier())
-                .mapToLong(spaceClass -> keeper.ledger().prefetchedBytes(row.chunk(), spaceClass))
+                .mapToLong(spaceClass -> SpaceAccess.INSTANCE.prefetchedBytes(keeper.ledger(), row.chunk(), spaceClass))
                 .sum();
     }
 

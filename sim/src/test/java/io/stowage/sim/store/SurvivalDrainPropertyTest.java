@@ -2,7 +2,8 @@ package io.stowage.sim.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.DrainShortfallRow;
+import io.stowage.client.blocking.internal.DrainShortfallRow;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.codecs.Feasibility;
 import io.stowage.sim.store.MoveOracle.Site;
 import java.util.ArrayList;
@@ -69,8 +70,9 @@ class SurvivalDrainPropertyTest {
         };
         final List<Integer> ids = set.stream().map(site -> site.disk().chunk).toList();
         final DrainShortfallRow preview =
-                store.queries().moves().drainShortfall(ids).getFirst();
-        final boolean isByRule = !store.queries().moves().drainSurvival(ids).isEmpty();
+                new MoveQueries(store.queries()).drainShortfall(ids).getFirst();
+        final boolean isByRule =
+                !new MoveQueries(store.queries()).drainSurvival(ids).isEmpty();
         final String answer = preview.feasibility() + (isByRule ? " by the rule" : "");
         if (preview.feasibility() != Feasibility.YES && !isByRule) {
             // MovesEndPropertyTest checks these answers.

@@ -1,9 +1,9 @@
 package io.stowage.system.client;
 
-import io.stowage.client.OwnDriver;
 import io.stowage.client.SessionContext;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.system.history.History;
 import io.stowage.system.history.Operation;
 import io.stowage.system.machine.Cluster;

@@ -2,9 +2,10 @@ package io.stowage.system.blockstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.DrainRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.DrainRow;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
@@ -135,7 +136,7 @@ class BalanceAndDrainIT {
         try (BlockingOperator operator = operator(fleet, clients)) {
             store.await(() -> watchBalance(operator, forecasts) == 100
                     ? ""
-                    : operator.moves().balance().toString());
+                    : new MoveQueries(operator).balance().toString());
             softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
         }
         fleet.start(leader);
@@ -159,7 +160,7 @@ class BalanceAndDrainIT {
      */
     private static long watchBalance(final BlockingOperator operator, final Forecasts forecasts) {
         final long queriedAtMs = forecasts.nowMs();
-        final BalanceRow row = operator.moves().balance().pools().getFirst();
+        final BalanceRow row = new MoveQueries(operator).balance().pools().getFirst();
         if (row.state() == BalanceState.EVEN) {
             return 100;
         }
@@ -175,12 +176,12 @@ class BalanceAndDrainIT {
         final int expectedMoves =
                 segments(store).stream().limit(3).mapToInt(Integer::intValue).sum();
         try (BlockingOperator operator = operator(fleet, clients)) {
-            assertThat(operator.moves().drain(leaving)).singleElement().matches(DrainRow::feasible);
+            assertThat(new MoveQueries(operator).drain(leaving)).singleElement().matches(DrainRow::feasible);
             final Forecasts forecasts = new Forecasts("drain");
             operator.command(() -> operator.client().removeChunks(leaving)).orThrow();
             store.await(() -> {
                 final long queriedAtMs = forecasts.nowMs();
-                for (final DrainRow row : operator.moves().drain(List.of())) {
+                for (final DrainRow row : new MoveQueries(operator).drain(List.of())) {
                     if (row.leftBytes() > 0) {
                         forecasts.add(
                                 queriedAtMs,
@@ -193,9 +194,10 @@ class BalanceAndDrainIT {
                 return "";
             });
             softly.assertThat(forecasts.end()).as("wrong ranges").isEmpty();
-            store.await(() -> operator.moves().balance().pools().getFirst().state() == BalanceState.EVEN
-                    ? ""
-                    : "balance has not ended");
+            store.await(
+                    () -> new MoveQueries(operator).balance().pools().getFirst().state() == BalanceState.EVEN
+                            ? ""
+                            : "balance has not ended");
         }
         for (int i = 0; i < leaving.size(); i++) {
             store.daemons.removeFirst().kill();

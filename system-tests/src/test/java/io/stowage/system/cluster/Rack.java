@@ -60,7 +60,7 @@ final class Rack {
         return new ChunkClient.Context()
                 .session(new SessionContext()
                         .channel(channel)
-                        .secret(secret)
+                        .secretSupplier(secret::clone)
                         .incarnation(1)
                         .errorHandler(expected -> {}))
                 .registration(new ChunkRegistration(

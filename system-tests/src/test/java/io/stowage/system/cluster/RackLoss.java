@@ -4,7 +4,9 @@ import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.RecoveryRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
 import io.stowage.system.fixture.MemberFleet;
@@ -198,9 +200,8 @@ final class RackLoss {
         final Map<Integer, Long> held = new HashMap<>();
         ems.forEach(em -> em.forEachReplica(chunk -> held.merge(chunk, 1L, Long::sum)));
         try (BlockingOperator operator = operator()) {
-            final long running = operator.recovery().stream()
-                    .mapToLong(RecoveryRow::repositions)
-                    .sum();
+            final long running = new ManagerQueries(operator)
+                    .recovery().stream().mapToLong(RecoveryRow::repositions).sum();
             require(running == 0, running + " repositions still hold slots");
             // Query chunk by chunk, because a reply for all chunks would not fit these members' channels.
             operator.chunks()
@@ -254,7 +255,7 @@ final class RackLoss {
         while (!isOver) {
             try (BlockingOperator operator = operator()) {
                 while (!isOver) {
-                    operator.slots().values().forEach(held -> maxSlots = Math.max(maxSlots, held));
+                    new FleetQueries(operator).slots().values().forEach(held -> maxSlots = Math.max(maxSlots, held));
                     TimeUnit.MILLISECONDS.sleep(SAMPLE_INTERVAL_MS);
                 }
             } catch (final StowageException leaderDied) {

@@ -79,7 +79,7 @@ class RepeatedLeaderTransferIT {
                         .channel(fleet.datagramChannel())
                         .role(Role.CHUNK)
                         .incarnation(1)
-                        .secret(fleet.secret(Role.CHUNK))
+                        .secretSupplier(fleet.secret(Role.CHUNK)::clone)
                         .connectTimeoutNs(TimeUnit.MINUTES.toNanos(1)))
                 .close();
     }

@@ -7,12 +7,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkMeasurement;
-import io.stowage.client.chunk.ChunkProtocol;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkSettings;
+import io.stowage.client.chunk.internal.ChunkProtocol;
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.Health;
@@ -79,7 +79,7 @@ final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
         final ChunkRegistration registration =
                 new ChunkRegistration("n" + node, "10.0.0." + node, "z", "r", "", port, "", 1 << 30, 5);
         final ChunkProtocol protocol =
-                new ChunkProtocol(ChunkSettings.DEFAULTS, registration, identity, this::measure, this);
+                ChunkProtocol.create(ChunkSettings.DEFAULTS, registration, identity, this::measure, this);
         if (hasDirectory) {
             protocol.register();
         }

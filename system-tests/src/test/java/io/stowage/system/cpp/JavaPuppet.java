@@ -5,18 +5,17 @@ import static java.util.Objects.requireNonNull;
 
 import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameSink;
 import io.stowage.client.frame.OfferCode;
+import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.ExtentListener;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.MovableSegments;
-import io.stowage.client.space.MovePicker;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandKind;
@@ -43,7 +42,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts the Java SDK's {@link ExtentProtocol} to the calls and callbacks of {@code cpp/test/puppet.cpp}. */
+/** Adapts the Java SDK's {@link ManagerProtocol} to the calls and callbacks of {@code cpp/test/puppet.cpp}. */
 final class JavaPuppet implements Puppet {
     private static final List<ReserveAction> DECISIONS =
             List.of(ReserveAction.ACCEPT, ReserveAction.ABANDON, ReserveAction.DEFER);
@@ -104,8 +103,7 @@ final class JavaPuppet implements Puppet {
 
     /** One instance of the client. Each "start" call replaces it, as a process restart would. */
     private final class Instance implements ExtentListener, FrameSink, MovableSegments {
-        private final ExtentProtocol protocol;
-        private final MovePicker picker;
+        private final ManagerProtocol protocol;
         private final int maxFrameLength;
         private final boolean wantsPoolModes;
         private final JavaSpreadPuppet spread;
@@ -122,8 +120,8 @@ final class JavaPuppet implements Puppet {
                     .maxQueuedDeltas(arguments.nextInt())
                     .maxRequestsInFlight(arguments.nextInt());
             final int maxCopies = arguments.nextInt();
-            protocol =
-                    new ExtentProtocol(settings.capabilities(arguments.next()), new ExtentLedger(64), identity, this);
+            protocol = ManagerProtocol.create(
+                    settings.capabilities(arguments.next()), new ExtentLedger(64), identity, this);
             wantsPoolModes = arguments.next() != 0;
             spread = new JavaSpreadPuppet(protocol, listener);
             if (maxCopies != 0) {
@@ -131,7 +129,7 @@ final class JavaPuppet implements Puppet {
             }
             maxFrameLength = arguments.nextInt();
             identity.cluster(arguments.next(), arguments.next());
-            picker = protocol.balance(this);
+            protocol.balance(this);
         }
 
         long[] dispatch(final String name, final Numbers arguments) {
@@ -170,7 +168,7 @@ final class JavaPuppet implements Puppet {
                 case "connect" -> protocol.onConnected(this);
                 case "disconnect" -> protocol.onDisconnected();
                 case "report" -> protocol.reportSpace();
-                case "withdraw" -> picker.withdraw(arguments.next());
+                case "withdraw" -> protocol.withdrawMove(arguments.next());
                 case "takeMoves" -> protocol.takeMoves(arguments.next() != 0);
                 case "reportSpread", "backlog", "index", "attach", "unindex" -> spread.dispatch(name, arguments);
                 case "needsRecover" -> protocol.needsRecover(arguments.next() != 0);

@@ -2,7 +2,7 @@ package io.stowage.system.cpp;
 
 import io.stowage.client.space.ChunkListing;
 import io.stowage.client.space.ExtentIndex;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.Tier;
@@ -10,11 +10,11 @@ import org.agrona.collections.IntHashSet;
 
 /** Handles the calls and callbacks of a {@link JavaPuppet} that concern the extent index and the chunk listing. */
 final class JavaSpreadPuppet implements ChunkListing.Listener {
-    private final ExtentProtocol protocol;
+    private final ManagerProtocol protocol;
     private final Puppet listener;
     private final ExtentIndex index = new ExtentIndex();
 
-    JavaSpreadPuppet(final ExtentProtocol protocol, final Puppet listener) {
+    JavaSpreadPuppet(final ManagerProtocol protocol, final Puppet listener) {
         this.protocol = protocol;
         this.listener = listener;
     }

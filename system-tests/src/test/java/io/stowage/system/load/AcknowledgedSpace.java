@@ -1,8 +1,9 @@
 package io.stowage.system.load;
 
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.ReservationRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.ReservationRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +114,7 @@ public final class AcknowledgedSpace {
     public int reconcile(final BlockingOperator operator, final int ems) {
         final Map<Version, Long> found = new TreeMap<>();
         for (int em = 1; em <= ems; em++) {
-            for (final ReservationRow row : operator.reservations(em)) {
+            for (final ReservationRow row : new ManagerQueries(operator).reservations(em)) {
                 if (row.bytes() != 0) {
                     found.put(new Version(em, row.version()), row.bytes());
                 }

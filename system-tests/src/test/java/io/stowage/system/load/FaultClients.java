@@ -97,7 +97,7 @@ public final class FaultClients implements AutoCloseable {
     /** Returns the context for a new session with the given role. */
     public SessionContext session(final String channel, final Role role) {
         final SessionContext session = new SessionContext()
-                .secret(secrets.apply(role))
+                .secretSupplier(secrets.apply(role)::clone)
                 .aeron(aeron)
                 .channel(channel)
                 .role(role)

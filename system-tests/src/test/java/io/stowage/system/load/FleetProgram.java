@@ -1,6 +1,9 @@
 package io.stowage.system.load;
 
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.codecs.Role;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
@@ -89,15 +92,15 @@ public final class FleetProgram {
             }
             int rows = chunks + ems;
             for (int em = 1; em <= EMS; em++) {
-                rows += operator.reservations(em).size();
+                rows += new ManagerQueries(operator).reservations(em).size();
             }
             return rows
                     + operator.nodes().size()
                     + operator.space().size()
                     + operator.pools().size()
-                    + operator.topology().size()
+                    + new FleetQueries(operator).topology().size()
                     + operator.config().size()
-                    + operator.headroom().size();
+                    + new CapacityQueries(operator).headroom().size();
         }
     }
 }

@@ -7,6 +7,7 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.client.space.ExtentListener;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
@@ -105,7 +106,7 @@ class ServiceManagerIT {
     private void enableChunkCapabilities(final MemberFleet fleet) {
         try (BlockingOperator operator = BlockingOperator.connect(session(fleet, Role.OPERATOR), TIMEOUT_NS)) {
             operator.registerChunk("10.0.0.1", 1, "", 0, 5).outcome().orThrow();
-            while (operator.steering().capabilities() == 0) {
+            while (new ClusterQueries(operator).steering().capabilities() == 0) {
                 assertThat(Thread.interrupted()).as("timed out").isFalse();
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             }
@@ -141,7 +142,7 @@ class ServiceManagerIT {
         return new SessionContext()
                 .channel(tlsChannel(fleet))
                 .role(role)
-                .secret(fleet.secret(role))
+                .secretSupplier(fleet.secret(role)::clone)
                 .connectTimeoutNs(TIMEOUT_NS)
                 .tls(new TlsConnector(new TlsFiles(ca(), null, null)));
     }

@@ -8,6 +8,7 @@ import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
+import io.stowage.client.internal.access.ClientAccess;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.FindPeersReplyDecoder;
@@ -142,7 +143,7 @@ public final class ChunkAgent implements AutoCloseable {
         final boolean isEmpty = mayChangeCluster || (directory.lastCheck().holdsNoData() && !predatesIdentities);
         client = ChunkClient.asyncConnect(context.emptyDisk(isEmpty));
         // A chunk that has been in service without an identity file is known by its address until it has the file.
-        client.storesIdentity(site().isNew() || mayChangeCluster);
+        ClientAccess.INSTANCE.storesIdentity(client, site().isNew() || mayChangeCluster);
     }
 
     /**
@@ -473,7 +474,7 @@ public final class ChunkAgent implements AutoCloseable {
         identityError = error;
         if (client != null) {
             // Without the file, the chunk must remain known by its address, or it would be lost at the next start.
-            client.storesIdentity(identity != null && !mayChangeCluster);
+            ClientAccess.INSTANCE.storesIdentity(client, identity != null && !mayChangeCluster);
         }
     }
 

@@ -5,6 +5,8 @@ import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.Allocation;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.Funnel;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
@@ -147,7 +149,7 @@ public final class Alloc extends ClientCommand {
                         request(scheme, poolId, requested), sender.em(), sender.incarnation(), sender.version());
                 if (allocation.outcome().reason() == Reason.REPORTS_MISSING
                         && reserved.extents().isEmpty()
-                        && operator.emsThatOweReports().isEmpty()) {
+                        && new ManagerQueries(operator).emsThatOweReports().isEmpty()) {
                     awaitReportsAfterRestore(operator);
                     // Start over, because a space report may have advanced the version number that requests must carry.
                     return run(operator);
@@ -204,8 +206,10 @@ public final class Alloc extends ClientCommand {
     }
 
     private static boolean isWaitingAfterRestore(final BlockingOperator operator) {
-        return operator.troubles().stream()
-                .anyMatch(row -> row.kind() == TroubleKind.STATE_RESTORED && row.reason() == Reason.REPORTS_MISSING);
+        return new ClusterQueries(operator)
+                .troubles().stream()
+                        .anyMatch(row ->
+                                row.kind() == TroubleKind.STATE_RESTORED && row.reason() == Reason.REPORTS_MISSING);
     }
 
     private ReserveRequest request(final Resiliency.Scheme scheme, final int poolId, final int extents) {

@@ -3,7 +3,8 @@ package io.stowage.tools.alloc;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.EmConnection;
 import io.stowage.client.blocking.EmRow;
-import io.stowage.client.blocking.ReservationRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.ReservationRow;
 import io.stowage.common.text.ToolException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +68,11 @@ public final class EmOptions {
         if (version != null) {
             return new Sender(em, known.incarnation(), version);
         }
-        final long open = operator.reservations(em).stream()
-                .mapToLong(ReservationRow::version)
-                .max()
-                .orElse(known.lastVersion() + 1);
+        final long open = new ManagerQueries(operator)
+                .reservations(em).stream()
+                        .mapToLong(ReservationRow::version)
+                        .max()
+                        .orElse(known.lastVersion() + 1);
         return new Sender(em, known.incarnation(), open);
     }
 

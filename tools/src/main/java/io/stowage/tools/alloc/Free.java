@@ -1,7 +1,8 @@
 package io.stowage.tools.alloc;
 
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.ReservationRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.ReservationRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.status.Rows;
 import io.stowage.common.text.Json;
@@ -96,7 +97,7 @@ public final class Free extends ClientCommand {
     }
 
     private void show(final BlockingOperator operator, final Locations released, final long position) {
-        final List<ReservationRow> left = operator.reservations(released.em());
+        final List<ReservationRow> left = new ManagerQueries(operator).reservations(released.em());
         final long freedBytes = released.segmentBytes() * released.chunks().size();
         if (json) {
             terminal()

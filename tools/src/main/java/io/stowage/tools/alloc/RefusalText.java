@@ -4,10 +4,12 @@ import io.stowage.client.ResultText;
 import io.stowage.client.blocking.AllocatedItem;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ConfigRow;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.Outcome;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Purpose;
@@ -64,7 +66,9 @@ record RefusalText(
             missing = (requested > 1 ? "after the preceding extents, " : "") + "an extent "
                     + ShortfallText.beyondHeadroom(outcome.found(), outcome.expected()) + headroom();
             remedy = "free or add space, or lower "
-                    + (operator.rules().level() >= FeatureLevel.V0_3 ? "REBUILD_HEADROOM_MAX_PPM or " : "")
+                    + (new ClusterQueries(operator).rules().level() >= FeatureLevel.V0_3
+                            ? "REBUILD_HEADROOM_MAX_PPM or "
+                            : "")
                     + "REBUILD_HEADROOM";
         } else if (isExplainedByFunnel(item.result(), outcome.reason())) {
             final List<ConfigRow> config = operator.config();
@@ -137,23 +141,27 @@ record RefusalText(
             return "";
         }
         final int id = poolId();
-        return operator.usableRoom().stream()
-                .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
-                .map(row -> " (" + Text.count(granted + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree()))
-                        + " fit)")
-                .findFirst()
-                .orElse("");
+        return new CapacityQueries(operator)
+                .usableRoom().stream()
+                        .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
+                        .map(row ->
+                                " (" + Text.count(granted + (replicas == 2 ? row.extentsOfTwo() : row.extentsOfThree()))
+                                        + " fit)")
+                        .findFirst()
+                        .orElse("");
     }
 
     /** Returns clauses to append that explain why the pool's remaining free space is reserved for rebuilds. */
     private String headroom() {
         final int id = poolId();
-        final List<LossRow> losses = operator.worstLosses();
+        final List<LossRow> losses = new CapacityQueries(operator).worstLosses();
         final Fleet fleet = Fleet.of(operator);
-        return operator.headroom().stream()
-                .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
-                .map(row -> kept(row) + loss(WorstLoss.of(row, losses, fleet, MinSpread.isNode(operator.config()))))
-                .collect(Collectors.joining());
+        return new CapacityQueries(operator)
+                .headroom().stream()
+                        .filter(row -> row.pool() == id && row.tier() == spaceClass.tier())
+                        .map(row ->
+                                kept(row) + loss(WorstLoss.of(row, losses, fleet, MinSpread.isNode(operator.config()))))
+                        .collect(Collectors.joining());
     }
 
     private static String kept(final HeadroomRow row) {

@@ -1,8 +1,9 @@
 package io.stowage.tools.audit;
 
-import io.stowage.client.blocking.AuditRow;
-import io.stowage.client.blocking.AuditTrail;
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.internal.AuditRow;
+import io.stowage.client.blocking.internal.AuditTrail;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Messages;
 import io.stowage.common.text.Page;
@@ -117,11 +118,11 @@ public final class AuditCommand extends ListCommand {
 
     @Override
     protected Page page(final BlockingQueries operator) {
-        final AuditTrail trail = operator.audit(
-                        since == null || since.position() == Long.MAX_VALUE ? 0 : since.position())
+        final AuditTrail trail = new ClusterQueries(operator)
+                .audit(since == null || since.position() == Long.MAX_VALUE ? 0 : since.position())
                 .orElseThrow(
                         () -> new ToolException("the audit trail needs feature level 5, and the cluster is at level "
-                                + operator.rules().level() + "; see docs/operating/upgrade.md"));
+                                + new ClusterQueries(operator).rules().level() + "; see docs/operating/upgrade.md"));
         final List<AuditRow> rows = trail.rows().stream()
                 .filter(row -> since == null || since.precedes(row.position(), row.timeMs()))
                 .filter(row -> until == null || until.covers(row.position(), row.timeMs()))

@@ -1,7 +1,7 @@
 package io.stowage.tools.audit;
 
-import io.stowage.client.blocking.AuditRow;
-import io.stowage.client.blocking.AuditTrail;
+import io.stowage.client.blocking.internal.AuditRow;
+import io.stowage.client.blocking.internal.AuditTrail;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Role;
 import io.stowage.common.text.Json;

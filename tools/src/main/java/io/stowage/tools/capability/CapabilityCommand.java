@@ -3,7 +3,9 @@ package io.stowage.tools.capability;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.SteeringStatus;
 import io.stowage.common.text.Json;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Group;
@@ -55,7 +57,7 @@ public final class CapabilityCommand extends Group {
     static final class ListCapabilities extends TableCommand {
         @Override
         protected Listing<?> listing(final BlockingQueries operator) {
-            final SteeringStatus steering = operator.steering();
+            final SteeringStatus steering = new ClusterQueries(operator).steering();
             final List<Row> rows = new ArrayList<>();
             add(
                     rows,
@@ -66,7 +68,7 @@ public final class CapabilityCommand extends Group {
             add(
                     rows,
                     "extent managers",
-                    operator.emCapabilities(),
+                    new ManagerQueries(operator).emCapabilities(),
                     steering.emCapabilities(),
                     steering.heldEmCapabilities());
             return new Listing<>(

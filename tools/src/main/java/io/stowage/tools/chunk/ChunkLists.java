@@ -4,9 +4,10 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.IoLoad;
-import io.stowage.client.blocking.PeerRow;
-import io.stowage.client.blocking.SilentChunk;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.PeerRow;
+import io.stowage.client.blocking.internal.SilentChunk;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.SilenceHold;
 import io.stowage.common.status.FleetSearch;
@@ -46,7 +47,8 @@ public final class ChunkLists {
         final long nowMs = operator.status().timeMs();
         final Map<Integer, SilentChunk> unresponsive = rows.stream()
                         .anyMatch(row -> row.health() == Health.DISCONNECTED)
-                ? operator.silentChunks().stream().collect(Collectors.toMap(SilentChunk::chunk, Function.identity()))
+                ? new FleetQueries(operator)
+                        .silentChunks().stream().collect(Collectors.toMap(SilentChunk::chunk, Function.identity()))
                 : Map.of();
         final List<Column<ChunkRow>> columns = new ArrayList<>(List.of(
                 Column.figure("CHUNK", ChunkRow::chunk),
@@ -202,7 +204,7 @@ public final class ChunkLists {
         @Override
         protected Listing<?> listing(final BlockingOperator operator) {
             return new Listing<>(
-                    operator.peers(named.chunk(operator)),
+                    new FleetQueries(operator).peers(named.chunk(operator)),
                     Rows::peer,
                     List.of(
                             Column.figure("CHUNK", PeerRow::chunk),

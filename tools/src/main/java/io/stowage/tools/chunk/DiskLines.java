@@ -1,7 +1,8 @@
 package io.stowage.tools.chunk;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.DiskRow;
+import io.stowage.client.blocking.internal.DiskRow;
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.codecs.Ailment;
 import io.stowage.common.text.Json;
 import io.stowage.server.health.DiskHealthText;
@@ -14,9 +15,10 @@ import java.util.stream.Collectors;
 public record DiskLines(List<DiskRow> disks, Fleet fleet) {
     public static DiskLines of(final BlockingQueries operator, final Fleet fleet, final IntPredicate isShown) {
         return new DiskLines(
-                operator.disks(false).stream()
-                        .filter(disk -> isShown.test(disk.chunk()))
-                        .toList(),
+                new FleetQueries(operator)
+                        .disks(false).stream()
+                                .filter(disk -> isShown.test(disk.chunk()))
+                                .toList(),
                 fleet);
     }
 

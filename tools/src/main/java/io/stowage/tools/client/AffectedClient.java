@@ -1,8 +1,9 @@
 package io.stowage.tools.client;
 
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.ClientRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.AccessQueries;
+import io.stowage.client.blocking.internal.ClientRow;
 import io.stowage.codecs.CredentialKind;
 import io.stowage.codecs.RevocationKind;
 import io.stowage.codecs.Role;
@@ -24,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 record AffectedClient(ClientRow row, @Nullable NodeRow node, RevocationKind cause) {
     static List<AffectedClient> list(final BlockingOperator operator, final Revocation revocation) {
-        final List<ClientRow> rows = operator.access().clients().stream()
-                .filter(row -> revocation.covers(row.credential(), row.name(), row.key()))
-                .toList();
+        final List<ClientRow> rows = new AccessQueries(operator)
+                .clients().stream()
+                        .filter(row -> revocation.covers(row.credential(), row.name(), row.key()))
+                        .toList();
         final Map<String, NodeRow> nodes = new HashMap<>();
         if (rows.stream().anyMatch(row -> row.role() == Role.CHUNK)) {
             operator.nodes().forEach(node -> nodes.put(ClientOrigin.canonical(node.dataIp()), node));

@@ -2,8 +2,9 @@ package io.stowage.tools.client;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.ClientRow;
-import io.stowage.client.blocking.RevocationRow;
+import io.stowage.client.blocking.internal.AccessQueries;
+import io.stowage.client.blocking.internal.ClientRow;
+import io.stowage.client.blocking.internal.RevocationRow;
 import io.stowage.common.text.Json;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Figures;
@@ -39,7 +40,7 @@ public final class ClientGroup extends Group {
             FeatureLevelChecks.require(operator, FeatureLevel.V0_5, "listing clients");
             final long nowMs = System.currentTimeMillis();
             return new Listing<>(
-                    operator.access().clients(),
+                    new AccessQueries(operator).clients(),
                     row -> Json.with("name", row.name())
                             .with("role", row.role())
                             .with("credential", row.credential())
@@ -68,7 +69,7 @@ public final class ClientGroup extends Group {
         protected Listing<?> listing(final BlockingQueries operator) {
             FeatureLevelChecks.require(operator, FeatureLevel.V0_5, "revocation");
             return new Listing<>(
-                    operator.access().revocations(),
+                    new AccessQueries(operator).revocations(),
                     row -> Json.object("kind", row.kind(), "subject", row.subject(), "revokedAtMs", row.revokedAtMs()),
                     List.of(
                             Column.word("KIND", RevocationRow::kind),

@@ -2,6 +2,7 @@ package io.stowage.tools.client;
 
 import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.internal.AccessQueries;
 import io.stowage.codecs.RevocationKind;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.FeatureLevel;
@@ -93,9 +94,10 @@ abstract class RevocationCommand extends ActionCommand {
                 operator,
                 kind,
                 subject,
-                operator.access().revocations().stream()
-                        .map(row -> new Revocation(row.kind(), row.subject()))
-                        .toList());
+                new AccessQueries(operator)
+                        .revocations().stream()
+                                .map(row -> new Revocation(row.kind(), row.subject()))
+                                .toList());
     }
 
     /** Makes the change, given the current revocations, and returns the exit code. */

@@ -1,11 +1,11 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.client.OwnDriver;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.MemberList;
 import io.stowage.client.blocking.MemberRow;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.FileErrors;
@@ -160,7 +160,7 @@ final class ClusterReplaceMember implements Runnable {
                                 .responseStreamId(encryption.isEnabled() ? MemberStreams.EGRESS : 0)
                                 .connectTimeoutNs(QUERY_TIMEOUT_NS)
                                 .errorHandler(ignored -> {})
-                                .secret(secret),
+                                .secretSupplier(secret::clone),
                         QUERY_TIMEOUT_NS)) {
             final MemberList list = operator.memberList();
             return new ListedHosts(

@@ -2,6 +2,7 @@ package io.stowage.tools.cluster;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.wire.MemberStatus;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.status.MemberText;
@@ -110,7 +111,7 @@ final class ClusterStatus extends MembersCommand implements IExitCodeGenerator {
                 return List.of();
             }
             try (BlockingOperator operator = connect().operator(connection)) {
-                return operator.memberStatus();
+                return new ClusterQueries(operator).memberStatus();
             }
         } catch (final ToolException | StowageException | ServerException e) {
             terminal().error("warning: the members' figures are not known: " + e.getMessage());

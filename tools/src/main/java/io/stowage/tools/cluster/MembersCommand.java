@@ -1,6 +1,6 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.client.ServerChannel;
+import io.stowage.client.internal.address.ServerChannel;
 import io.stowage.common.config.Settings;
 import io.stowage.common.connect.NoAnswerException;
 import io.stowage.common.connect.ServerConnection;

@@ -5,7 +5,7 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ClusterMembership;
 import io.aeron.cluster.ClusterTool;
 import io.aeron.exceptions.DriverTimeoutException;
-import io.stowage.client.MemberAnswer;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.driver.MediaDriverProcess;

@@ -1,6 +1,6 @@
 package io.stowage.tools.cluster;
 
-import io.stowage.client.OwnDriver;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.config.EncryptionMode;

@@ -5,6 +5,7 @@ import io.stowage.client.blocking.Outcome;
 import io.stowage.client.blocking.OverrideRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.PoolSettings;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.status.FleetSearch;
@@ -87,7 +88,7 @@ public final class ConfigCommand extends Group {
             if (!isForPool()) {
                 return null;
             }
-            final int level = operator.rules().level();
+            final int level = new ClusterQueries(operator).rules().level();
             if (level < FeatureLevel.V0_8) {
                 throw new ToolException("--pool needs feature level " + FeatureLevel.V0_8
                         + ", and the cluster is at level " + level + "; see docs/operating/upgrade.md");

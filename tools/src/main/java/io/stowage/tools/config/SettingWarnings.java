@@ -6,6 +6,7 @@ import io.stowage.client.blocking.ConfigRow;
 import io.stowage.client.blocking.OverrideRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.PoolSettings;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.codecs.ConfigKey;
@@ -89,7 +90,7 @@ final class SettingWarnings {
             case THIN_BLOCK_BYTES -> addDecimal(warnings, text, value);
             case REBUILD_HEADROOM_MAX_PPM -> addHeadroomLimit(warnings, text, value, pool);
             case MASS_FAILURE_NODE_CHUNKS -> {
-                if (operator.rules().level() >= FeatureLevel.V0_3) {
+                if (new ClusterQueries(operator).rules().level() >= FeatureLevel.V0_3) {
                     warnings.add(
                             "this has no effect from feature level 3 on: a single unresponsive node is lost after RECOVER_DELAY_MS,"
                                     + " however many chunks it has");
@@ -192,7 +193,7 @@ final class SettingWarnings {
 
     private static void addShortDeadline(
             final List<String> warnings, final long valueMs, final BlockingOperator operator) {
-        final long takenMs = operator.steering().repositionMs();
+        final long takenMs = new ClusterQueries(operator).steering().repositionMs();
         if (valueMs <= takenMs) {
             warnings.add("the slots of a dead extent manager go to others while its copies still run"
                     + (takenMs == 0

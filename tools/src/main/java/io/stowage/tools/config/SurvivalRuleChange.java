@@ -1,8 +1,12 @@
 package io.stowage.tools.config;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.CachingChannel;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
 import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.Tier;
 import io.stowage.common.status.Lines;
@@ -121,9 +125,9 @@ final class SurvivalRuleChange {
     private record Prediction(List<HeadroomRow> without, List<HeadroomRow> with) {
         static Prediction of(final SurvivalRule rule, final BlockingQueries state) {
             try (Sandbox copy = StateCopy.ofServer(state)) {
-                final List<HeadroomRow> without = copy.queries().headroom();
+                final List<HeadroomRow> without = new CapacityQueries(copy.queries()).headroom();
                 SandboxRules.require(copy, rule);
-                return new Prediction(without, copy.queries().headroom());
+                return new Prediction(without, new CapacityQueries(copy.queries()).headroom());
             }
         }
 
@@ -148,11 +152,11 @@ final class SurvivalRuleChange {
     static SurvivalRuleChange of(final BlockingQueries server, final long value, final IntPredicate isAffected) {
         if (value <= SurvivalRule.NONE.value()
                 || value > Setting.SURVIVE_LOSS_OF.maximum()
-                || server.rules().level() < FeatureLevel.V0_8) {
+                || new ClusterQueries(server).rules().level() < FeatureLevel.V0_8) {
             return NONE;
         }
         final SurvivalRule rule = SurvivalRule.get((short) value);
-        final BlockingQueries state = server.ignoringLicence().cached();
+        final BlockingQueries state = CachingChannel.around(UnlicensedChannel.around(server));
         final SurvivalSpace survival = SurvivalSpace.of(state);
         final List<SurvivalSpaceRow> changed = survival.rows().stream()
                 .filter(row -> isAffected.test(row.pool()) && row.rule() != rule)
@@ -167,7 +171,7 @@ final class SurvivalRuleChange {
         for (final SurvivalSpaceRow row : changed) {
             final String name = fleet.poolName(row.pool());
             final PoolDomains domains = survival.domains(row, rule, fleet);
-            final HeadroomRow before = find(state.headroom(), name, row.tier());
+            final HeadroomRow before = find(new CapacityQueries(state).headroom(), name, row.tier());
             effects.add(new Effect(
                     before,
                     prediction.newBytesAfter(before),

@@ -1,7 +1,8 @@
 package io.stowage.tools.connect;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.RulesStatus;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.RulesStatus;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.FeatureLevel;
 
@@ -16,7 +17,7 @@ public final class FeatureLevelChecks {
      * @param what the feature's name for the error message, such as {@code balance}.
      */
     public static void requireLevel3(final BlockingQueries state, final String what) {
-        final RulesStatus levels = state.rules();
+        final RulesStatus levels = new ClusterQueries(state).rules();
         if (levels.newestLevel() < FeatureLevel.V0_3) {
             throw new ToolException(
                     what + " needs a server of version 0.3 or later; upgrade this one (docs/operating/upgrade.md)");
@@ -37,7 +38,7 @@ public final class FeatureLevelChecks {
 
     /** Throws unless the cluster runs at the given feature level or a later one. */
     public static void require(final BlockingQueries state, final int needed, final String what) {
-        final int level = state.rules().level();
+        final int level = new ClusterQueries(state).rules().level();
         if (level < needed) {
             throw new ToolException(what + " needs feature level " + needed + ", and the cluster is at level " + level
                     + "; see docs/operating/upgrade.md");

@@ -1,9 +1,9 @@
 package io.stowage.tools.connect;
 
-import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.MemberRow;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.connect.TlsPreload;
 import io.stowage.common.text.Page;

@@ -4,6 +4,8 @@ import io.stowage.client.OperatorClient;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Outcome;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Reason;
@@ -307,7 +309,7 @@ public final class Drain {
      */
     private List<String> poll() {
         // A chunk that seems empty may hold segments that these extent managers have not reported yet.
-        final List<Integer> owing = operator.emsThatOweReports();
+        final List<Integer> owing = new ManagerQueries(operator).emsThatOweReports();
         String refusal = owing.isEmpty()
                 ? unregisters ? "" : whyNotKnownEmpty()
                 : "waiting for a full report of extent manager " + owing.getFirst();
@@ -332,12 +334,13 @@ public final class Drain {
     }
 
     private String whyNotKnownEmpty() {
-        return operator.troubles().stream()
-                .filter(fault -> fault.kind() == TroubleKind.REPORT_REFUSED)
-                .findFirst()
-                .map(fault -> "waiting for an accepted report from extent manager " + fault.subject())
-                .or(() -> unexplainedOn(remaining))
-                .orElse("");
+        return new ClusterQueries(operator)
+                .troubles().stream()
+                        .filter(fault -> fault.kind() == TroubleKind.REPORT_REFUSED)
+                        .findFirst()
+                        .map(fault -> "waiting for an accepted report from extent manager " + fault.subject())
+                        .or(() -> unexplainedOn(remaining))
+                        .orElse("");
     }
 
     private Optional<String> unexplainedOn(final Collection<Integer> set) {

@@ -3,6 +3,7 @@ package io.stowage.tools.drain;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.ToolException;
@@ -77,7 +78,9 @@ public final class NodeChoice {
         }
         final NodeRow any = nodes.getFirst();
         return StopSet.ofDomain(
-                state.topology(), racks.isEmpty() ? List.of(any.zone()) : List.of(any.zone(), any.rack()), nodes);
+                new FleetQueries(state).topology(),
+                racks.isEmpty() ? List.of(any.zone()) : List.of(any.zone(), any.rack()),
+                nodes);
     }
 
     /** Formats the selected nodes' names, as in {@code n1, n2}. */

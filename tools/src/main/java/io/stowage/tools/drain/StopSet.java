@@ -1,9 +1,9 @@
 package io.stowage.tools.drain;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.DomainRow;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.internal.DomainRow;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.health.Fleet;

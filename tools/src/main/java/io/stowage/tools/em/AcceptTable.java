@@ -1,7 +1,8 @@
 package io.stowage.tools.em;
 
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.TroubleKind;
 import io.stowage.codecs.wire.TableVersions;
 import io.stowage.common.text.ToolException;
@@ -69,11 +70,12 @@ final class AcceptTable extends ActionCommand {
 
     /** Catches a mistyped name or ID. The server cannot, because refusals are not part of its replicated state. */
     private void requireRefused(final BlockingOperator operator, final String table) {
-        final long refused = operator.troubles().stream()
-                .filter(fault -> fault.kind() == TroubleKind.TABLE_REFUSED && fault.subject() == em)
-                .mapToLong(TroubleRow::found)
-                .findFirst()
-                .orElse(0);
+        final long refused = new ClusterQueries(operator)
+                .troubles().stream()
+                        .filter(fault -> fault.kind() == TroubleKind.TABLE_REFUSED && fault.subject() == em)
+                        .mapToLong(TroubleRow::found)
+                        .findFirst()
+                        .orElse(0);
         if (refused != version) {
             throw new ToolException("nothing was done: extent manager " + em
                     + (refused == 0

@@ -3,11 +3,12 @@ package io.stowage.tools.em;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.EmRow;
-import io.stowage.client.blocking.ExtentTableRow;
-import io.stowage.client.blocking.PrefetchRow;
-import io.stowage.client.blocking.RecoveryRow;
-import io.stowage.client.blocking.ReservationRow;
-import io.stowage.client.blocking.SpreadReporterRow;
+import io.stowage.client.blocking.internal.ExtentTableRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.PrefetchRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.blocking.internal.ReservationRow;
+import io.stowage.client.blocking.internal.SpreadReporterRow;
 import io.stowage.codecs.wire.TableVersions;
 import io.stowage.common.status.Rows;
 import io.stowage.common.text.Page;
@@ -72,13 +73,13 @@ public final class EmCommand extends Group {
 
     private static Function<EmRow, PrefetchRow> stocks(final BlockingQueries state) {
         final Map<Integer, PrefetchRow> byEm =
-                state.prefetched().stream().collect(Collectors.toMap(PrefetchRow::em, row -> row));
+                new ManagerQueries(state).prefetched().stream().collect(Collectors.toMap(PrefetchRow::em, row -> row));
         return row -> byEm.getOrDefault(row.em(), new PrefetchRow(row.em(), 0, 0));
     }
 
     private static Function<EmRow, ExtentTableRow> tables(final BlockingQueries state) {
-        final Map<Integer, ExtentTableRow> byEm =
-                state.safety().extentTables().stream().collect(Collectors.toMap(ExtentTableRow::em, row -> row));
+        final Map<Integer, ExtentTableRow> byEm = new ManagerQueries(state)
+                .extentTables().stream().collect(Collectors.toMap(ExtentTableRow::em, row -> row));
         return row -> byEm.getOrDefault(row.em(), new ExtentTableRow(row.em(), 0, 0, 0, false));
     }
 
@@ -145,7 +146,7 @@ public final class EmCommand extends Group {
                     .findFirst()
                     .orElseThrow(() -> new ToolException("no extent manager " + em + "; 'stowage em list' shows all"));
             final long nowMs = operator.status().timeMs();
-            final List<ReservationRow> reservations = operator.reservations(em);
+            final List<ReservationRow> reservations = new ManagerQueries(operator).reservations(em);
             final Listing<EmRow> listing = listing(operator, List.of(found));
             final Map<String, @Nullable Object> json = listing.toJson().apply(found);
             json.put(
@@ -168,7 +169,7 @@ public final class EmCommand extends Group {
         @Override
         protected Listing<?> listing(final BlockingQueries operator) {
             return new Listing<>(
-                    operator.recovery(),
+                    new ManagerQueries(operator).recovery(),
                     Rows::recovery,
                     List.of(
                             Column.figure("EM", RecoveryRow::em),

@@ -2,7 +2,8 @@ package io.stowage.tools.init;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingOperator;
-import io.stowage.client.blocking.ClientRow;
+import io.stowage.client.blocking.internal.AccessQueries;
+import io.stowage.client.blocking.internal.ClientRow;
 import io.stowage.codecs.CredentialKind;
 import io.stowage.codecs.Role;
 import io.stowage.common.config.Settings;
@@ -61,7 +62,7 @@ final class ClientsWithoutSecret {
         try (ServerConnection connection = ServerConnection.open(target, TIMEOUT_NS, secrets, null);
                 BlockingOperator operator = connection.operator()) {
             FeatureLevelChecks.require(operator, FeatureLevel.V0_5, "listing clients");
-            return operator.access().clients();
+            return new AccessQueries(operator).clients();
         }
     }
 

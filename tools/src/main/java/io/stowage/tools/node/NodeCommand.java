@@ -5,6 +5,7 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.NewRefusals;
 import io.stowage.common.status.Rows;
@@ -179,7 +180,7 @@ public final class NodeCommand extends Group {
 
         @Override
         protected int run(final BlockingOperator operator) {
-            if (operator.rules().level() < 2) {
+            if (new ClusterQueries(operator).rules().level() < 2) {
                 throw new ToolException(
                         "renaming a node needs feature level 2; 'stowage status' shows what holds the level back");
             }

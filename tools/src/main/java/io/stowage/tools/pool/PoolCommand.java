@@ -3,7 +3,9 @@ package io.stowage.tools.pool;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.Created;
-import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.TierState;
@@ -31,7 +33,7 @@ public final class PoolCommand extends Group {
     static final class ListPools extends TableCommand {
         @Override
         protected Listing<?> listing(final BlockingQueries operator) {
-            final List<HeadroomRow> headroom = operator.ignoringLicence().headroom();
+            final List<HeadroomRow> headroom = new CapacityQueries(UnlicensedChannel.around(operator)).headroom();
             final DataSafety safety = DataSafety.of(operator, headroom);
             return PoolList.of(Fleet.of(operator), headroom, safety, TierState.of(operator, safety));
         }

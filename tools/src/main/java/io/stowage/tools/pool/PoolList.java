@@ -1,8 +1,8 @@
 package io.stowage.tools.pool;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.PoolRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.codecs.Tier;
 import io.stowage.common.status.Rows;
 import io.stowage.common.status.SafetyJson;

@@ -1,10 +1,13 @@
 package io.stowage.tools.rebalance;
 
-import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
-import io.stowage.client.blocking.TargetRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
+import io.stowage.client.blocking.internal.MoveQueries;
+import io.stowage.client.blocking.internal.TargetRow;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
 import io.stowage.codecs.BalanceState;
 import io.stowage.common.status.BalancePage;
 import io.stowage.common.status.HeadroomText;
@@ -55,9 +58,10 @@ public final class BalancePreview {
         this.fleet = fleet;
         settings = SettingText.of(state);
         this.row = row;
-        targets = state.moves().targets(row.pool(), row.tier()).stream()
-                .sorted(Comparator.comparingLong(chunk -> chunk.targetBytes() - chunk.loadBytes()))
-                .toList();
+        targets = new MoveQueries(state)
+                .targets(row.pool(), row.tier()).stream()
+                        .sorted(Comparator.comparingLong(chunk -> chunk.targetBytes() - chunk.loadBytes()))
+                        .toList();
         bound = BoundDomain.of(fleet, targets);
         now = headroom.stream()
                 .filter(each -> each.pool() == row.pool() && each.tier() == row.tier())
@@ -86,12 +90,13 @@ public final class BalancePreview {
 
     public static Page of(final BlockingQueries state, final boolean listsAll) {
         final Fleet fleet = Fleet.of(state);
-        final List<HeadroomRow> headroom = state.ignoringLicence().headroom();
-        final List<LossRow> losses = state.worstLosses();
+        final List<HeadroomRow> headroom = new CapacityQueries(UnlicensedChannel.around(state)).headroom();
+        final List<LossRow> losses = new CapacityQueries(state).worstLosses();
         final DataSafety safety = DataSafety.of(state, headroom);
-        final List<BalancePreview> pools = state.moves().balance().pools().stream()
-                .map(row -> new BalancePreview(state, fleet, row, headroom, losses, safety))
-                .toList();
+        final List<BalancePreview> pools = new MoveQueries(state)
+                .balance().pools().stream()
+                        .map(row -> new BalancePreview(state, fleet, row, headroom, losses, safety))
+                        .toList();
         return Page.of(pools.stream().map(BalancePreview::json).toList(), style -> {
             final Lines lines = new Lines();
             pools.forEach(pool -> pool.addTo(lines, style, listsAll));

@@ -1,7 +1,7 @@
 package io.stowage.tools.rebalance;
 
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.TargetRow;
+import io.stowage.client.blocking.internal.TargetRow;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Fleet;

@@ -1,11 +1,12 @@
 package io.stowage.tools.rebalance;
 
-import io.stowage.client.blocking.BalanceStatus;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.Outcome;
+import io.stowage.client.blocking.internal.BalanceStatus;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.common.status.BalancePage;
@@ -107,7 +108,7 @@ public final class RebalanceCommand extends Group {
         protected int run(final BlockingOperator operator) {
             FeatureLevelChecks.requireLevel3(operator, SUBJECT);
             final Outcome outcome = operator.command(() -> operator.client().pauseRebalance(false));
-            final BalanceStatus status = operator.moves().balance();
+            final BalanceStatus status = new MoveQueries(operator).balance();
             return printOutcome(
                     outcome,
                     status.inWindow()
@@ -164,7 +165,7 @@ public final class RebalanceCommand extends Group {
         }
 
         private int show(final BlockingOperator operator, final Outcome outcome, final String note) {
-            final BalanceStatus status = operator.moves().balance();
+            final BalanceStatus status = new MoveQueries(operator).balance();
             return printOutcome(
                     outcome,
                     new Lines()

@@ -2,8 +2,9 @@ package io.stowage.tools.topology;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.DomainRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.DomainRow;
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.common.status.Rows;
 import io.stowage.common.status.Usage;
 import io.stowage.common.text.Page;
@@ -64,7 +65,7 @@ public final class TopologyCommand extends Group {
         protected Page page(final BlockingQueries operator) {
             final Fleet fleet = Fleet.of(operator);
             final Listing<Leaf> leaves = chosen.filter(leaves(fleet));
-            final List<Map<String, @Nullable Object>> json = json(operator.topology(), leaves.rows());
+            final List<Map<String, @Nullable Object>> json = json(new FleetQueries(operator).topology(), leaves.rows());
             if (leaves.rows().isEmpty()) {
                 return Page.of(json, leaves.whenEmpty());
             }

@@ -6,6 +6,8 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.EmRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
 import io.stowage.common.text.Text;
@@ -64,7 +66,10 @@ final class LiveView {
         }
         final ClusterStatus status = operator.status();
         final Fleet fleet = Fleet.of(operator);
-        final Fill fill = Fill.of(operator.ignoringLicence().headroom(), fleet, row -> row.tier() == Tier.CAPACITY);
+        final Fill fill = Fill.of(
+                new CapacityQueries(UnlicensedChannel.around(operator)).headroom(),
+                fleet,
+                row -> row.tier() == Tier.CAPACITY);
         if (terminal.isScreen()) {
             terminal.clear();
             page(status, fill, elapsedSeconds);

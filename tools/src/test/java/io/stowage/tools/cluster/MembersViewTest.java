@@ -2,7 +2,7 @@ package io.stowage.tools.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.MemberAnswer;
+import io.stowage.client.internal.access.MemberAnswer;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

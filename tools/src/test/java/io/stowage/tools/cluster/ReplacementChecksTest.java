@@ -7,7 +7,7 @@ import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
-import io.stowage.client.OwnDriver;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.faults.FreePorts;
 import io.stowage.server.config.EncryptionMode;
 import io.stowage.server.config.MemberEndpoints;

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HoldingRow;
+import io.stowage.client.blocking.internal.HoldingRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.Health;
@@ -277,7 +278,8 @@ class AllStatesTest {
             site.report(2, IntStream.rangeClosed(1, 20).toArray());
             site.run("{'command':'removeChunk','chunk':2}");
 
-            assertThat(site.queries.holdings()).containsExactly(new HoldingRow(EM, true, 20 * 256 * MIB, 1, 1, 0));
+            assertThat(new ManagerQueries(site.queries).holdings())
+                    .containsExactly(new HoldingRow(EM, true, 20 * 256 * MIB, 1, 1, 0));
         }
     }
 

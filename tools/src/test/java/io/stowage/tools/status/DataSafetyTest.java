@@ -2,6 +2,7 @@ package io.stowage.tools.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.blocking.internal.CapacityQueries;
 import io.stowage.common.status.BalancePage;
 import io.stowage.common.status.Recovery;
 import io.stowage.common.status.StatusPage;
@@ -369,7 +370,7 @@ class DataSafetyTest {
     private String pools() {
         return PoolList.of(
                         Fleet.of(site.queries),
-                        site.queries.headroom(),
+                        new CapacityQueries(site.queries).headroom(),
                         DataSafety.of(site.queries),
                         observe().tiers())
                 .text(new OutputStyle(false, 200));

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.codecs.Feasibility;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.SurvivalRule;
@@ -61,9 +63,11 @@ class SurvivalSpaceTest {
         final long without = headroom().newBytes();
         requireRack();
 
-        final long stranded = site.queries.survivalSpace().getFirst().strandedBytes();
+        final long stranded =
+                new CapacityQueries(site.queries).survivalSpace().getFirst().strandedBytes();
         assertThat(stranded).isEqualTo(without - headroom().newBytes()).isGreaterThan(200 * GIB);
-        assertThat(site.queries.usableRoom().getFirst().strandedBytes()).isGreaterThanOrEqualTo(stranded);
+        assertThat(new CapacityQueries(site.queries).usableRoom().getFirst().strandedBytes())
+                .isGreaterThanOrEqualTo(stranded);
         assertThat(status())
                 .contains(Text.bytes(stranded)
                         + " raw cannot be used under SURVIVE_LOSS_OF = RACK; rack z/r3 has the least free space");
@@ -129,7 +133,8 @@ class SurvivalSpaceTest {
         requireRack();
         final String thin = "'provision':'THIN','ec':'4+2'";
         allocate(thin, 1);
-        final long shown = site.queries.thinSpace().getFirst().newBytes();
+        final long shown =
+                new CapacityQueries(site.queries).thinSpace().getFirst().newBytes();
         final long before = headroom().allocatedBytes();
 
         fill(thin);
@@ -232,7 +237,7 @@ class SurvivalSpaceTest {
 
         assertThat(drain(7).feasibility()).isEqualTo(Feasibility.YES);
         assertThat(drain(7).warnings()).isEmpty();
-        assertThat(site.queries.moves().drain(List.of(7)).getFirst().fullestAfterPpm())
+        assertThat(new MoveQueries(site.queries).drain(List.of(7)).getFirst().fullestAfterPpm())
                 .isCloseTo(960_000, within(1_000));
     }
 
@@ -314,7 +319,7 @@ class SurvivalSpaceTest {
     }
 
     private HeadroomRow headroom() {
-        return site.queries.headroom().getFirst();
+        return new CapacityQueries(site.queries).headroom().getFirst();
     }
 
     private Finding finding(final HealthCode code) {

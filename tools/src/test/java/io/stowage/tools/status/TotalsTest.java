@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
@@ -51,7 +53,7 @@ class TotalsTest {
             try (Site site = new Site(new Limits(32, 32, 4, 64, 4, 64, 64, 256))) {
                 final RandomHistory history = new RandomHistory(site, new SplittableRandom(seed));
                 final BlockingQueries old = asVersion6(site);
-                assertThat(old.thinSpace()).isEmpty();
+                assertThat(new CapacityQueries(old).thinSpace()).isEmpty();
                 for (int step = 0; step < 6; step++) {
                     history.step();
                     final Observation totals = Observation.of(site.queries, List.of());
@@ -102,7 +104,7 @@ class TotalsTest {
                 site.keepAlive(4, 64 * GIB, true);
             }
             assertThat(queriesOfStatus(large)).isEqualTo(queriesOfStatus(small));
-            assertThat(large.queries.problems().chunks())
+            assertThat(new FleetQueries(large.queries).problems().chunks())
                     .extracting(ChunkRow::chunk)
                     .containsExactly(1, 2, 3, 4);
         }
@@ -114,11 +116,11 @@ class TotalsTest {
             site.run("{'command':'setConfig','key':'EXTENT_BYTES','value':%d}".formatted(GIB));
             IntStream.rangeClosed(2, 500).forEach(chunk -> site.keepAlive(chunk, GIB, false));
 
-            assertThat(site.queries.problems().chunks())
+            assertThat(new FleetQueries(site.queries).problems().chunks())
                     .isEqualTo(site.queries.chunks().subList(1, 500));
-            assertThat(site.queries.problems().nodes())
+            assertThat(new FleetQueries(site.queries).problems().nodes())
                     .isEqualTo(site.queries.nodes().subList(1, 500));
-            assertThat(site.queries.problems().space())
+            assertThat(new FleetQueries(site.queries).problems().space())
                     .isEqualTo(site.queries.space().subList(1, 500));
         }
     }
@@ -138,9 +140,13 @@ class TotalsTest {
     @Test
     void shouldRefuseAnUnknownSelectionAndListNothingForAnUnknownId() {
         try (Site site = withThinData(3)) {
-            assertThat(site.queries.selected(Selection.NODE, 4).chunks()).isEmpty();
-            assertThatThrownBy(
-                            () -> site.queries.selected(Selection.NULL_VAL, 1).chunks())
+            assertThat(new FleetQueries(site.queries)
+                            .selected(Selection.NODE, 4)
+                            .chunks())
+                    .isEmpty();
+            assertThatThrownBy(() -> new FleetQueries(site.queries)
+                            .selected(Selection.NULL_VAL, 1)
+                            .chunks())
                     .isInstanceOf(StowageException.class);
         }
     }

@@ -6,7 +6,7 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
 import io.stowage.client.blocking.Licence;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.internal.SteeringStatus;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;

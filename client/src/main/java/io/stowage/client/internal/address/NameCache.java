@@ -119,6 +119,14 @@ public final class NameCache {
         return SHARED;
     }
 
+    /**
+     * Returns the last known address of a host, and refreshes it in the background.
+     *
+     * @param host a name or a literal address.
+     * @param timeoutNs how long to wait for the name's first look-up if no address is known, in nanoseconds from the
+     *     start of that look-up.
+     * @return the address, or null if none is known.
+     */
     public @Nullable InetAddress address(final String host, final long timeoutNs) {
         final InetAddress literal = IpAddresses.literal(host);
         if (literal != null) {
@@ -131,6 +139,14 @@ public final class NameCache {
         return entry.address;
     }
 
+    /**
+     * Returns the last known address of a host, combined with a port. Like {@link #address}, but waits for the first
+     * look-up without a timeout.
+     *
+     * @param host a name or a literal address.
+     * @param port the port of the result.
+     * @return the socket address, which is unresolved if no address is known.
+     */
     public InetSocketAddress socketAddress(final String host, final int port) {
         return socketAddress(host, address(host, Long.MAX_VALUE), port);
     }
@@ -166,10 +182,23 @@ public final class NameCache {
         final var unused = lookUp(name);
     }
 
+    /**
+     * Supplies an address stored by an earlier run, for use until a look-up succeeds. It is ignored if an address is
+     * already cached.
+     *
+     * @param host the host name.
+     * @param stored the address that the host had in that run.
+     */
     public void seed(final String host, final InetAddress stored) {
         refreshed(host).seed(stored);
     }
 
+    /**
+     * Returns whether the last look-up of a name failed, or the current one has taken two seconds.
+     *
+     * @param host a name or a literal address.
+     * @return false if it was never looked up.
+     */
     public boolean isFailing(final String host) {
         final Entry entry = entries.get(host);
         return entry != null && entry.isFailing();

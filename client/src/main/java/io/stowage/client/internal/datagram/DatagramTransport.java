@@ -39,7 +39,6 @@ final class DatagramTransport implements Transport {
     private static final long RETRANSMIT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int FIRST_BUFFER_LENGTH = 512;
-    private static final int KEEPS_SESSION_SINCE_SCHEMA = 3;
     private static final Header NO_HEADER = new Header(0, 0);
 
     /**
@@ -57,7 +56,6 @@ final class DatagramTransport implements Transport {
     private final long sessionId;
     private final int maxCommandLength;
     private final boolean hasOtherMembers;
-    private final boolean takesRegisteredId;
     private byte[] sent = new byte[FIRST_BUFFER_LENGTH];
     private byte[] received = new byte[FIRST_BUFFER_LENGTH];
     private ByteBuffer out = ByteBuffer.wrap(sent);
@@ -93,7 +91,6 @@ final class DatagramTransport implements Transport {
         this.channel = channel;
         this.hasOtherMembers = hasOtherMembers;
         sessionId = opened.sessionId();
-        takesRegisteredId = opened.schemaVersion() >= KEEPS_SESSION_SINCE_SCHEMA;
         maxCommandLength = opened.maxCommandLength();
         responseTimeoutNs = Math.max(RESPONSE_TIMEOUT_NS, 2 * roundTripNs);
         seal = new DatagramSeal(false, opened.secret(), opened.nonce(), sessionId, identity.sender());
@@ -271,7 +268,7 @@ final class DatagramTransport implements Transport {
 
     @Override
     public boolean takesRegisteredId() {
-        return takesRegisteredId;
+        return true;
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.stowage.client.internal.datagram;
 
-import io.stowage.client.ConnectState;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.client.internal.settings.Deadline;
 import io.stowage.client.internal.settings.SessionSettings;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.client.internal.transport.Handshake;
 import io.stowage.client.internal.transport.SuccessorSearch;
 import io.stowage.client.internal.transport.Transport;

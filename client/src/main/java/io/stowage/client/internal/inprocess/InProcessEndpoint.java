@@ -2,7 +2,7 @@ package io.stowage.client.internal.inprocess;
 
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
-import io.stowage.client.frame.FrameSink;
+import io.stowage.client.internal.frame.FrameSink;
 import org.jspecify.annotations.Nullable;
 
 /** A server in the client's own process, which replaces the channel of a session. */

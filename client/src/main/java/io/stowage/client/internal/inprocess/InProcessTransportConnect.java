@@ -2,10 +2,10 @@ package io.stowage.client.internal.inprocess;
 
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
-import io.stowage.client.ConnectState;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.internal.settings.Deadline;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.client.internal.transport.Transport;
 import io.stowage.client.internal.transport.TransportConnect;
 import org.agrona.DirectBuffer;

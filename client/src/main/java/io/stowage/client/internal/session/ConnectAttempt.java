@@ -1,12 +1,12 @@
 package io.stowage.client.internal.session;
 
-import io.stowage.client.ConnectState;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.internal.aeron.SessionAeron;
 import io.stowage.client.internal.settings.Deadline;
 import io.stowage.client.internal.settings.SessionSettings;
 import io.stowage.client.internal.tls.Standbys;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.client.internal.transport.RestartProbe;
 import io.stowage.client.internal.transport.Transport;
 import io.stowage.client.internal.transport.TransportConnect;
@@ -45,6 +45,14 @@ public final class ConnectAttempt implements AutoCloseable {
             releaseResources();
             throw failure;
         }
+    }
+
+    /** Starts opening a session that owns its resources and is never replaced. May wait for the media driver. */
+    public static ConnectAttempt ofSingleSession(final SessionResources resources) {
+        final SessionSettings settings = resources.settings();
+        final Deadline deadline = Deadline.after(settings, settings.connectTimeoutNs());
+        resources.conclude(deadline);
+        return new ConnectAttempt(resources, settings.newIdentity(), Standbys.NONE, true, deadline);
     }
 
     /** {@return the current step of the connection attempt} */

@@ -1,6 +1,6 @@
 package io.stowage.client.internal.session;
 
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.codecs.CheckStopDecoder;
 import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.CreatePoolDecoder;

@@ -1,15 +1,15 @@
 package io.stowage.client.internal.session;
 
-import io.stowage.client.ConnectState;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.frame.OfferCode;
-import io.stowage.client.frame.Refusal;
 import io.stowage.client.internal.aeron.SessionAeron;
+import io.stowage.client.internal.frame.Refusal;
 import io.stowage.client.internal.settings.Deadline;
 import io.stowage.client.internal.settings.SessionSettings;
 import io.stowage.client.internal.tls.Standbys;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import java.util.Objects;
@@ -113,15 +113,6 @@ public final class SessionLink implements AutoCloseable {
 
     public boolean isOpen() {
         return state == State.OPEN;
-    }
-
-    /**
-     * Returns the step of the current connection attempt: DONE if a session is open, FAILED if no attempt is in
-     * progress.
-     */
-    public ConnectState connectState() {
-        final ConnectAttempt attempt = connect;
-        return isOpen() ? ConnectState.DONE : attempt == null ? ConnectState.FAILED : attempt.state();
     }
 
     /**

@@ -1,11 +1,11 @@
 package io.stowage.client.internal.session;
 
-import io.stowage.client.ServerChannel;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.internal.address.ClusterMembers;
 import io.stowage.client.internal.address.EndpointChannel;
 import io.stowage.client.internal.address.NameCache;
+import io.stowage.client.internal.address.ServerChannel;
 import io.stowage.client.internal.aeron.SessionAeron;
 import io.stowage.client.internal.cluster.ClusterTransportConnect;
 import io.stowage.client.internal.datagram.DatagramTransportConnect;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** What a {@code SessionContext} holds for the successive sessions of one client. It also selects their transport. */
 @SuppressWarnings("doclint:missing")
 public final class SessionResources implements AutoCloseable {
-    private final SessionSettings settings;
+    public final SessionSettings settings;
     private final SessionAeron aeron;
     private StandbyPool standbyPool = new StandbyPool();
     private @Nullable InProcessEndpoint inProcessEndpoint;
@@ -35,7 +35,7 @@ public final class SessionResources implements AutoCloseable {
         aeron = new SessionAeron(settings);
     }
 
-    SessionSettings settings() {
+    public SessionSettings settings() {
         return settings;
     }
 

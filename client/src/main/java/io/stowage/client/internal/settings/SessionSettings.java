@@ -222,13 +222,6 @@ public final class SessionSettings {
         return secret.get();
     }
 
-    public void secret(final byte[] bytes) {
-        final byte[] copy = bytes.clone();
-        hasSecret = copy.length > 0;
-        secretsFile = null;
-        secret = () -> copy;
-    }
-
     public void secretSupplier(final Supplier<byte[]> value) {
         hasSecret = true;
         secretsFile = null;

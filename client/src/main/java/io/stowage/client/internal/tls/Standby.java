@@ -200,7 +200,7 @@ final class Standby {
             state = State.ANNOUNCED;
             dueNs = nowNs + TIMEOUT_NS / 2;
         } else {
-            // A member that refuses is full, rejects the credentials, or is too old. None of that changes soon.
+            // A member that refuses is full, or rejects the credentials. Neither changes soon.
             close(State.DISCONNECTED, nowNs + (state == State.CONNECTING ? MAX_PAUSE_NS : MIN_PAUSE_NS));
         }
     }

@@ -1,6 +1,5 @@
 package io.stowage.client.internal.tls;
 
-import io.stowage.client.ConnectState;
 import io.stowage.client.ResultText;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.CommandIdentity;
@@ -10,6 +9,7 @@ import io.stowage.client.internal.address.NameCache;
 import io.stowage.client.internal.connection.TlsConnection;
 import io.stowage.client.internal.settings.Deadline;
 import io.stowage.client.internal.settings.SessionSettings;
+import io.stowage.client.internal.transport.ConnectState;
 import io.stowage.client.internal.transport.Handshake;
 import io.stowage.client.internal.transport.SuccessorSearch;
 import io.stowage.client.internal.transport.Transport;
@@ -234,11 +234,7 @@ public final class TlsTransportConnect implements TransportConnect {
             final String noLeader = refusal.reason() == Reason.NO_MAJORITY
                     ? ResultText.of(refusal.result(), refusal.reason(), 0, 0)
                     : "it knows of no leader";
-            // A member of release 0.7 or earlier may send an explanation instead of an endpoint.
-            giveUp(
-                    leader.contains(":") ? "it is a follower of " + leader + "; list all members" : noLeader,
-                    true,
-                    nowNs);
+            giveUp(leader.isEmpty() ? noLeader : "it is a follower of " + leader + "; list all members", true, nowNs);
             // An announcement overtakes a refusal that was sent before it, because they are on different streams.
             wasLeading &= wasLeadingAtRequest;
             if (named.isPresent() && identity.role() == Role.CHUNK) {

@@ -3,7 +3,7 @@ package io.stowage.client.internal.transport;
 import io.stowage.client.ResultText;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.CommandIdentity;
-import io.stowage.client.frame.FrameReader;
+import io.stowage.client.internal.frame.FrameReader;
 import io.stowage.client.internal.settings.SessionSettings;
 import io.stowage.codecs.ChallengeDecoder;
 import io.stowage.codecs.ChallengeResponseEncoder;
@@ -50,7 +50,6 @@ public final class Handshake {
 
     private long correlationId;
     private long sessionId;
-    private int schemaVersion;
     private int leaderMember = -1;
     private String leaderEndpoint = "";
     private String detail = "";
@@ -78,11 +77,6 @@ public final class Handshake {
      */
     public int maxCommandLength() {
         return maxCommandLength;
-    }
-
-    /** Returns the server's SBE schema version, or 0 before the session is open. */
-    public int schemaVersion() {
-        return schemaVersion;
     }
 
     /**
@@ -225,7 +219,6 @@ public final class Handshake {
             identity.cluster(serverHigh, serverLow);
         }
         sessionId = opened;
-        schemaVersion = reader.header().version();
         maxCommandLength = longest == 0 ? Integer.MAX_VALUE : (int) Math.min(longest, Integer.MAX_VALUE);
         return Received.OPEN;
     }

@@ -1,6 +1,5 @@
 package io.stowage.client.internal.transport;
 
-import io.stowage.client.ConnectState;
 import io.stowage.client.StowageException;
 import org.jspecify.annotations.Nullable;
 

@@ -16,10 +16,10 @@ import io.stowage.client.keeper.internal.table.ExtentAccounting;
 import io.stowage.client.keeper.internal.tiering.ConversionRetries;
 import io.stowage.client.keeper.internal.tiering.PolicyObstacles;
 import io.stowage.client.keeper.internal.trust.TableDoubts;
-import io.stowage.client.space.DiskFinding;
-import io.stowage.client.space.ExtentProtocol;
-import io.stowage.client.space.KeeperChannel;
-import io.stowage.client.space.KeeperChannel.Finding;
+import io.stowage.client.space.internal.DiskFinding;
+import io.stowage.client.space.internal.KeeperChannel;
+import io.stowage.client.space.internal.KeeperChannel.Finding;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.TroubleKind;
 import java.util.Collections;
 import java.util.HashMap;
@@ -97,7 +97,7 @@ final class Findings {
         }
     }
 
-    void poll(final ExtentProtocol protocol, final KeeperChannel channel, final long nowNs) {
+    void poll(final ManagerProtocol protocol, final KeeperChannel channel, final long nowNs) {
         if (reportedAtNs == null || Math.abs(nowNs - reportedAtNs) >= INTERVAL_NS) {
             reportedAtNs = nowNs;
             report(protocol);
@@ -163,7 +163,7 @@ final class Findings {
         }
     }
 
-    private void report(final ExtentProtocol protocol) {
+    private void report(final ManagerProtocol protocol) {
         final Map<Integer, Long> failing = new HashMap<>(repairs.failing());
         retries.failing().forEach((chunk, count) -> failing.merge(chunk, count, Long::sum));
         protocol.diskFindings(

@@ -1,7 +1,7 @@
 package io.stowage.client.keeper.internal;
 
 import io.stowage.client.StowageException;
-import io.stowage.client.frame.Refusal;
+import io.stowage.client.internal.frame.Refusal;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.Extent;
@@ -91,12 +91,12 @@ import io.stowage.client.keeper.internal.trust.TableDoubts;
 import io.stowage.client.keeper.internal.trust.TableProof;
 import io.stowage.client.keeper.internal.writes.WriteGate;
 import io.stowage.client.space.ExtentLedger;
-import io.stowage.client.space.ExtentListener;
-import io.stowage.client.space.ExtentProtocol;
-import io.stowage.client.space.KeeperChannel;
-import io.stowage.client.space.KeeperChannel.Claim;
 import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
+import io.stowage.client.space.internal.KeeperChannel;
+import io.stowage.client.space.internal.KeeperChannel.Claim;
+import io.stowage.client.space.internal.ManagerListener;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.DrainMode;
@@ -120,7 +120,7 @@ import org.jspecify.annotations.Nullable;
  * protocol's events to the keeper's components, and is polled after the protocol.
  */
 @SuppressWarnings("doclint:missing")
-public final class Keeper implements ExtentListener, KeeperChannel.Owner {
+public final class Keeper implements ManagerListener, KeeperChannel.Owner {
     private static final int CHUNKS_PER_POLL = 16;
 
     private final KeeperSettings settings;
@@ -401,17 +401,18 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     /** Binds this keeper to its protocol. Must be called before the first poll. */
-    public void attach(final ExtentProtocol protocol) {
+    public void attach(final ManagerProtocol protocol) {
         accounting.attach(protocol);
         protocol.chunkListing().subscribe(spread);
         obstacles.attach(protocol);
         protocol.reportSpread(accounting.index(), listings::isVerified);
-        repairJobs.setPicker(protocol.balance(optionalMoves));
+        protocol.balance(optionalMoves);
+        repairJobs.attach(protocol);
         protocol.takeMoves(settings.balances);
         protocol.repositions().maxRunning(pace.limit());
     }
 
-    public int poll(final ExtentProtocol protocol, final long nowNs) {
+    public int poll(final ManagerProtocol protocol, final long nowNs) {
         polledAtNs = nowNs;
         lease.onPoll(nowNs);
         final int work = pollComponents(protocol, nowNs) + (replicas == null ? 0 : replicas.poll(nowNs));
@@ -419,7 +420,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         return work;
     }
 
-    private int pollComponents(final ExtentProtocol protocol, final long nowNs) {
+    private int pollComponents(final ManagerProtocol protocol, final long nowNs) {
         allocations.saveGranted();
         destinations.poll(nowNs);
         int work = writes.poll(nowNs)
@@ -454,7 +455,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
     }
 
     /** Ends the startup once the disks' first listings are judged and the server has recorded it, or the time is up. */
-    private int pollStartup(final ExtentProtocol protocol, final long nowNs) {
+    private int pollStartup(final ManagerProtocol protocol, final long nowNs) {
         final boolean isListed = comparisons.hasTriedAll();
         final int work = isListed ? judgeListings(protocol, nowNs) : 0;
         if ((isListed && work == 0 && proof.isStartRecorded() && table.asyncChanges() == 0)
@@ -466,7 +467,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         return work;
     }
 
-    private int judgeListings(final ExtentProtocol protocol, final long nowNs) {
+    private int judgeListings(final ManagerProtocol protocol, final long nowNs) {
         return siblings.poll(nowNs) + orphans.poll(protocol, nowNs);
     }
 
@@ -541,7 +542,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         policyScan.review(id);
     }
 
-    public CompletableFuture<List<Chunk>> leaseOwners(final ExtentProtocol protocol, final long id, final long nowNs) {
+    public CompletableFuture<List<Chunk>> leaseOwners(final ManagerProtocol protocol, final long id, final long nowNs) {
         try {
             final Extent extent = accounting.extent(id);
             return extent == null
@@ -553,14 +554,14 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         }
     }
 
-    public void delete(final ExtentProtocol protocol, final long id, final long nowNs) throws IOException {
+    public void delete(final ManagerProtocol protocol, final long id, final long nowNs) throws IOException {
         allocations.saveGranted();
         requests.requireNonePending(id);
         allocations.cancel(id);
         requests.runNow(id, deletion(protocol, nowNs));
     }
 
-    public CompletableFuture<Void> deleteAsync(final ExtentProtocol protocol, final long id, final long nowNs) {
+    public CompletableFuture<Void> deleteAsync(final ManagerProtocol protocol, final long id, final long nowNs) {
         allocations.cancel(id);
         final CompletableFuture<Void> deleted = new CompletableFuture<>();
         // A dependent stage would wrap the failure.
@@ -570,7 +571,7 @@ public final class Keeper implements ExtentListener, KeeperChannel.Owner {
         return deleted;
     }
 
-    private RequestedChanges.Request deletion(final ExtentProtocol protocol, final long nowNs) {
+    private RequestedChanges.Request deletion(final ManagerProtocol protocol, final long nowNs) {
         return (extent, origin) -> extent == null
                 ? TableChange.NEEDLESS
                 : accounting.remove(protocol, extent, origin).whenKnown(isStored -> {

@@ -1,6 +1,6 @@
 package io.stowage.client.keeper.internal;
 
-import io.stowage.client.InProcessServer;
+import io.stowage.client.internal.access.InProcessServer;
 import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ExtentTable;

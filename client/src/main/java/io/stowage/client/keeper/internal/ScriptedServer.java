@@ -1,7 +1,7 @@
 package io.stowage.client.keeper.internal;
 
-import io.stowage.client.frame.FrameSink;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.internal.frame.FrameSink;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedEncoder;
 import io.stowage.codecs.ChunksQueryDecoder;
@@ -63,7 +63,7 @@ final class ScriptedServer implements FrameSink {
         moves = segments;
     }
 
-    void deliver(final ExtentProtocol protocol, final long nowNs) {
+    void deliver(final ManagerProtocol protocol, final long nowNs) {
         for (int i = replies.size(); i > 0; i--) {
             final MessageEncoderFlyweight reply = replies.remove();
             protocol.onFrame(reply.buffer(), 0, BODY + reply.encodedLength(), nowNs);

@@ -10,8 +10,8 @@ import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Segment;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.Role;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ public final class WarmUp {
     private final Map<Integer, Set<Long>> extentsByDisk = new HashMap<>();
     private final ScriptedServer server = new ScriptedServer();
     private final Keeper keeper;
-    private final ExtentProtocol protocol;
+    private final ManagerProtocol protocol;
     private long nowNs;
 
     WarmUp(final ErrorHandler errors) {
@@ -61,7 +61,7 @@ public final class WarmUp {
         }
         segments.forEach(segment -> disk(segment.chunk()).addAll(extents.keySet()));
         keeper = new Keeper(new Table(), new MemoryDisks(), new KeeperSettings(), errors);
-        protocol = new ExtentProtocol(
+        protocol = ManagerProtocol.create(
                 new ExtentSettings(), keeper.ledger(), new CommandIdentity(Role.EXTENT_MANAGER, 1, 1), keeper);
         keeper.attach(protocol);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.SessionContext;
+import io.stowage.client.StowageClient;
 import io.stowage.client.StowageException;
 import io.stowage.client.internal.address.ClusterMembers.Member;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class ClusterMembersTest {
                 "cluster:0=a:1,1=a:1       | two members are at a:1",
             })
     void shouldExplainAnInvalidMemberList(final String channel, final String problem) {
-        assertThatThrownBy(() -> new SessionContext().channel(channel).conclude())
+        assertThatThrownBy(() -> StowageClient.connect(new SessionContext().channel(channel)))
                 .isInstanceOf(StowageException.class)
                 .hasMessage("'" + channel + "' does not name a cluster: " + problem
                         + "; write it like cluster:0=host0:5710,1=host1:5710,2=host2:5710");

@@ -2,9 +2,8 @@ package io.stowage.client.internal.datagram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.AsyncConnect;
 import io.stowage.client.SessionContext;
-import io.stowage.client.StowageClient;
+import io.stowage.client.internal.access.AsyncConnect;
 import io.stowage.client.internal.settings.Deadline;
 import io.stowage.client.internal.settings.SessionSettings;
 import io.stowage.client.scripted.ScriptedNames;
@@ -41,7 +40,7 @@ class DatagramTransportConnectTest {
         final long before = threads.getTotalStartedThreadCount();
 
         for (int i = 0; i < 100; i++) {
-            try (AsyncConnect connect = StowageClient.asyncConnect(new SessionContext()
+            try (AsyncConnect connect = new AsyncConnect(new SessionContext()
                     .channel("datagram:" + ScriptedNames.HANGING + ":5708")
                     .role(Role.CHUNK)
                     .incarnation(1))) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.ChunkClient;
 import io.stowage.client.ExtentManagerClient;
-import io.stowage.client.OwnDriver;
 import io.stowage.client.SessionContext;
 import io.stowage.faults.Subprocess;
 import java.io.IOException;

@@ -14,8 +14,8 @@ import io.stowage.client.keeper.ExtentTable;
 import io.stowage.client.keeper.Segment;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentSettings;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.Role;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +39,7 @@ class KeeperSlicesTest {
     private final List<CompletableFuture<Long>> calls = new ArrayList<>();
     private Function<Copy, CompletableFuture<Long>> copier = _ -> pendingCall();
     private final Keeper keeper;
-    private final ExtentProtocol protocol;
+    private final ManagerProtocol protocol;
     private long leftovers;
     private long reads;
     private long saves;
@@ -53,7 +53,7 @@ class KeeperSlicesTest {
         final KeeperSettings settings = new KeeperSettings();
         settings.maxCopies = EXTENTS;
         keeper = new Keeper(store, store, settings, _ -> {});
-        protocol = new ExtentProtocol(
+        protocol = ManagerProtocol.create(
                 new ExtentSettings(), keeper.ledger(), new CommandIdentity(Role.EXTENT_MANAGER, 1, 1), keeper);
         keeper.attach(protocol);
         protocol.onConnected(server);

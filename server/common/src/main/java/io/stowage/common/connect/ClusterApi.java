@@ -1,7 +1,7 @@
 package io.stowage.common.connect;
 
-import io.stowage.client.MemberAnswer;
 import io.stowage.client.TlsFiles;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.FileErrors;

@@ -2,13 +2,13 @@ package io.stowage.common.connect;
 
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
-import io.stowage.client.OwnDriver;
-import io.stowage.client.ServerChannel;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
+import io.stowage.client.internal.address.ServerChannel;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;

@@ -1,6 +1,6 @@
 package io.stowage.common.connect;
 
-import io.stowage.client.ServerChannel;
+import io.stowage.client.internal.address.ServerChannel;
 import io.stowage.codecs.wire.HostPort;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.common.text.ToolException;

@@ -1,6 +1,6 @@
 package io.stowage.common.journal;
 
-import io.stowage.client.blocking.AuditRow;
+import io.stowage.client.blocking.internal.AuditRow;
 import io.stowage.codecs.AuditOutcomeDecoder;
 import io.stowage.codecs.CommandHeaderDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;

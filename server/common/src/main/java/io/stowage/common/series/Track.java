@@ -3,8 +3,13 @@ package io.stowage.common.series;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.PoolTiersRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.CachingChannel;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.PoolTiersRow;
 import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.Selection;
 import io.stowage.codecs.Tier;
@@ -111,18 +116,21 @@ final class Track {
             case UNRESPONSIVE ->
                 problems(state, current).filter(FleetSearch::isDead).count();
             case MISSING -> {
-                final BlockingQueries ems = state.cached();
-                yield MissingSegments.of(ems.recovery(), ems.obstacles(), ems.holdings())
+                final BlockingQueries ems = CachingChannel.around(state);
+                yield MissingSegments.of(
+                                new ManagerQueries(ems).recovery(),
+                                new ManagerQueries(ems).obstacles(),
+                                new ManagerQueries(ems).holdings())
                         .segments();
             }
-            case COPIES -> state.steering().repositions();
+            case COPIES -> new ClusterQueries(state).steering().repositions();
             case PLACED, REFUSALS -> eventCount;
         };
     }
 
     private static Stream<ChunkRow> problems(final BlockingQueries state, final Scope current) {
-        return state.problems().chunks().stream()
-                .filter(chunk -> current.chunks().contains(chunk.chunk()));
+        return new FleetQueries(state)
+                .problems().chunks().stream().filter(chunk -> current.chunks().contains(chunk.chunk()));
     }
 
     private record Space(long capacity, long allocated) {
@@ -146,11 +154,15 @@ final class Track {
                         .plus(ofTier(Tier.PERFORMANCE, all.performanceBytes(), all.performanceAllocated()));
             }
             case POOL ->
-                state.poolTiers().stream()
-                        .filter(pool -> pool.pool() == current.id())
-                        .map(this::ofPool)
-                        .reduce(Space.NONE, Space::plus);
-            case NODE -> sum(state.selected(Selection.NODE, current.id()).space());
+                new CapacityQueries(state)
+                        .poolTiers().stream()
+                                .filter(pool -> pool.pool() == current.id())
+                                .map(this::ofPool)
+                                .reduce(Space.NONE, Space::plus);
+            case NODE ->
+                sum(new FleetQueries(state)
+                        .selected(Selection.NODE, current.id())
+                        .space());
             case CHUNK -> sum(state.space(current.id()));
         };
     }

@@ -1,11 +1,12 @@
 package io.stowage.common.status;
 
-import io.stowage.client.blocking.BalanceRow;
-import io.stowage.client.blocking.BalanceStatus;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.SpreadRow;
-import io.stowage.client.blocking.TargetRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.BalanceStatus;
+import io.stowage.client.blocking.internal.MoveQueries;
+import io.stowage.client.blocking.internal.SpreadRow;
+import io.stowage.client.blocking.internal.TargetRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BalanceRole;
 import io.stowage.codecs.BalanceState;
@@ -107,7 +108,7 @@ public final class BalancePage {
     }
 
     private Page page() {
-        final BalanceStatus status = state.moves().balance();
+        final BalanceStatus status = new MoveQueries(state).balance();
         final List<Map<String, @Nullable Object>> pools = new ArrayList<>();
         for (final BalanceRow row : status.pools()) {
             pools.add(addPool(row));
@@ -125,7 +126,7 @@ public final class BalancePage {
             drains.addTo(lines);
             blockers.addTo(lines);
         }
-        final List<Concern> bystanders = MoveText.nonMovers(state.moves().movers());
+        final List<Concern> bystanders = MoveText.nonMovers(new MoveQueries(state).movers());
         lines.gap()
                 .add("not moved", bystanders.stream().map(Concern::text).toList())
                 .add("window", window(status))
@@ -150,7 +151,7 @@ public final class BalancePage {
     private Map<String, @Nullable Object> addPool(final BalanceRow row) {
         final boolean isEven = row.state() == BalanceState.EVEN;
         final List<TargetRow> targets =
-                isEven && row.leftOutChunks() == 0 ? List.of() : state.moves().targets(row.pool(), row.tier());
+                isEven && row.leftOutChunks() == 0 ? List.of() : new MoveQueries(state).targets(row.pool(), row.tier());
         final List<Integer> leftOut = targets.stream()
                 .filter(chunk -> chunk.role() == BalanceRole.LEFT_OUT && chunk.capacityBytes() > 0)
                 .map(TargetRow::chunk)

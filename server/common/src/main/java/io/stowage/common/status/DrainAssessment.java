@@ -1,11 +1,12 @@
 package io.stowage.common.status;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.DrainFillRow;
-import io.stowage.client.blocking.DrainRow;
-import io.stowage.client.blocking.DrainShortfallRow;
-import io.stowage.client.blocking.DrainSurvivalRow;
-import io.stowage.client.blocking.LayoutRow;
+import io.stowage.client.blocking.internal.DrainFillRow;
+import io.stowage.client.blocking.internal.DrainRow;
+import io.stowage.client.blocking.internal.DrainShortfallRow;
+import io.stowage.client.blocking.internal.DrainSurvivalRow;
+import io.stowage.client.blocking.internal.LayoutRow;
+import io.stowage.client.blocking.internal.MoveQueries;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Feasibility;
 import io.stowage.codecs.Health;
@@ -54,14 +55,13 @@ public final class DrainAssessment {
         final boolean isSteered = Moves.areSupported(state);
         // The server reads an empty set as all chunks that are being removed.
         final Collection<Integer> named = areAll ? List.of() : chunks;
-        rows = isSteered && !chunks.isEmpty() ? state.moves().drain(named) : List.of();
+        rows = isSteered && !chunks.isEmpty() ? new MoveQueries(state).drain(named) : List.of();
         shortfalls = rows.stream().anyMatch(row -> row.lessSpread() || !row.feasible())
-                ? state.moves().drainShortfall(named)
+                ? new MoveQueries(state).drainShortfall(named)
                 : List.of();
-        fills = rows.stream().anyMatch(DrainRow::feasible) ? state.moves().drainFill(named) : List.of();
-        ruleObstacles = rows.stream().allMatch(DrainRow::feasible)
-                ? List.of()
-                : state.moves().drainSurvival(named);
+        fills = rows.stream().anyMatch(DrainRow::feasible) ? new MoveQueries(state).drainFill(named) : List.of();
+        ruleObstacles =
+                rows.stream().allMatch(DrainRow::feasible) ? List.of() : new MoveQueries(state).drainSurvival(named);
         survival = ruleObstacles.isEmpty() ? SurvivalSpace.NONE : SurvivalSpace.of(state);
         isByNode = MinSpread.isNode(state.config());
         shortfall = isSteered

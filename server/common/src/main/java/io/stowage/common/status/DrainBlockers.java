@@ -2,8 +2,9 @@ package io.stowage.common.status;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HolderRow;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.HolderRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Blocker;
@@ -39,7 +40,7 @@ public final class DrainBlockers {
                         .distinct()
                         .toList();
         for (final int chunk : nonEmptyChunks) {
-            state.holders(chunk).forEach(row -> holders.merge(row.em(), row, DrainBlockers::sum));
+            new ManagerQueries(state).holders(chunk).forEach(row -> holders.merge(row.em(), row, DrainBlockers::sum));
         }
         blockers = Blockers.of(state, poolsOf(state, Set.copyOf(nonEmptyChunks)));
     }

@@ -1,7 +1,7 @@
 package io.stowage.common.status;
 
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.UsableRoomRow;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Observation;

@@ -1,9 +1,10 @@
 package io.stowage.common.status;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.LayoutRow;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.LayoutRow;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.PoolDomains;
@@ -66,7 +67,7 @@ public final class NewRefusals {
     }
 
     private static List<String> of(final BlockingQueries state, final Fleet before, final Fleet after) {
-        if (state.rules().level() < FeatureLevel.V0_8) {
+        if (new ClusterQueries(state).rules().level() < FeatureLevel.V0_8) {
             return List.of();
         }
         final SurvivalSpace survival = SurvivalSpace.of(state);

@@ -4,8 +4,11 @@ import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ConfigRow;
-import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.UnlicensedChannel;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
@@ -67,16 +70,16 @@ public final class PoolAfterRemoval {
 
     /** Returns a warning for each tier that would stop accepting new data if all these chunks were removed. */
     public static List<String> warnings(final BlockingOperator operator, final Set<Integer> chunks) {
-        if (operator.rules().level() < FeatureLevel.V0_3) {
+        if (new ClusterQueries(operator).rules().level() < FeatureLevel.V0_3) {
             return List.of();
         }
         final Fleet fleet = Fleet.of(operator);
         final List<ChunkRow> removed =
                 chunks.stream().map(chunk -> FleetSearch.chunk(fleet, chunk)).toList();
         final List<String> warnings = new ArrayList<>();
-        for (final HeadroomRow headroom : operator.ignoringLicence().headroom()) {
-            final WorstLoss loss =
-                    WorstLoss.of(headroom, operator.worstLosses(), fleet, MinSpread.isNode(operator.config()));
+        for (final HeadroomRow headroom : new CapacityQueries(UnlicensedChannel.around(operator)).headroom()) {
+            final WorstLoss loss = WorstLoss.of(
+                    headroom, new CapacityQueries(operator).worstLosses(), fleet, MinSpread.isNode(operator.config()));
             final boolean isTouched = removed.stream()
                     .anyMatch(chunk -> chunk.pool() == headroom.pool() && capacity(chunk, headroom.tier()) > 0);
             if (isTouched && headroom.newBytes() > 0 && loss != null) {
@@ -154,10 +157,11 @@ public final class PoolAfterRemoval {
                                     Json.object("command", "reportSpace", "em", 1, "version", 2, "rows", held)))))) {
                 return null;
             }
-            return queries(engine).headroom().stream()
-                    .filter(row -> row.tier() == tier)
-                    .findFirst()
-                    .orElse(null);
+            return new CapacityQueries(queries(engine))
+                    .headroom().stream()
+                            .filter(row -> row.tier() == tier)
+                            .findFirst()
+                            .orElse(null);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.stowage.common.status;
 
 import io.stowage.client.blocking.RebuildLimitRow;
-import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
 import io.stowage.codecs.RebuildLimit;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;

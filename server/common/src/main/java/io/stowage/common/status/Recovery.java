@@ -3,10 +3,11 @@ package io.stowage.common.status;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.ObstacleRow;
 import io.stowage.client.blocking.PoolSettings;
-import io.stowage.client.blocking.RecoveryRow;
-import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.ObstacleRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.blocking.internal.SteeringStatus;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.common.text.Json;
@@ -68,7 +69,7 @@ public record Recovery(
         final List<ChunkRow> alive = fleet.chunks().stream()
                 .filter(chunk -> chunk.health() == Health.HEALTHY && (isUniform || pools.contains(chunk.pool())))
                 .toList();
-        final Map<Integer, Integer> slots = operator.slots();
+        final Map<Integer, Integer> slots = new FleetQueries(operator).slots();
         // The cause of a blocked rebuild has its own finding. Only the lack of space is also a limit.
         final boolean isBlocked = RebuildBlocker.of(observation)
                 .filter(blocker -> blocker != RebuildBlocker.NO_PLACEMENT)
@@ -113,9 +114,10 @@ public record Recovery(
                 .filter(Recovery::isResponsive)
                 .map(ChunkRow::node)
                 .collect(Collectors.toSet());
-        return operator.nodesOfUnknownSpeed().stream()
-                .filter(node -> responsive.contains(node.node()))
-                .toList();
+        return new FleetQueries(operator)
+                .nodesOfUnknownSpeed().stream()
+                        .filter(node -> responsive.contains(node.node()))
+                        .toList();
     }
 
     /** Summarises the missing segments, running segment copies and time left in one line. */

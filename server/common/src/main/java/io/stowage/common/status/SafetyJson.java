@@ -1,7 +1,7 @@
 package io.stowage.common.status;
 
-import io.stowage.client.blocking.SpreadRow;
 import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.common.text.Json;
 import io.stowage.server.health.DataSafety;
 import io.stowage.server.health.DomainLevel;

@@ -1,14 +1,16 @@
 package io.stowage.common.status;
 
-import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.RulesStatus;
 import io.stowage.client.blocking.StopLock;
-import io.stowage.client.blocking.SurvivalSpaceRow;
-import io.stowage.client.blocking.UsableRoomRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.RulesStatus;
+import io.stowage.client.blocking.internal.SurvivalSpaceRow;
+import io.stowage.client.blocking.internal.UsableRoomRow;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Tier;
@@ -61,10 +63,10 @@ public final class StatusPage {
     private static Page page(final BlockingQueries operator, final Observation observation, final boolean isPast) {
         final ClusterStatus status = observation.status();
         final List<HeadroomRow> headroom =
-                observation.isLicenceExpired() ? operator.headroom() : observation.headroom();
+                observation.isLicenceExpired() ? new CapacityQueries(operator).headroom() : observation.headroom();
         final List<UsableRoomRow> usable =
-                observation.isLicenceExpired() ? operator.usableRoom() : observation.usable();
-        final RulesStatus features = operator.rules();
+                observation.isLicenceExpired() ? new CapacityQueries(operator).usableRoom() : observation.usable();
+        final RulesStatus features = new ClusterQueries(operator).rules();
         final Diagnosis diagnosis = Diagnosis.of(observation);
         final int maintained = status.isolated() == 0
                 ? 0

@@ -1,12 +1,12 @@
 package io.stowage.common.status;
 
-import io.stowage.client.MemberAnswer;
-import io.stowage.client.blocking.BalanceRow;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.RecoveryRow;
+import io.stowage.client.blocking.internal.BalanceRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.wire.MemberStatus;

@@ -1,7 +1,7 @@
 package io.stowage.common.status;
 
-import io.stowage.client.blocking.PoolTiersRow;
-import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.internal.PoolTiersRow;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.common.text.Json;
 import io.stowage.server.health.TierState;
 import java.util.List;

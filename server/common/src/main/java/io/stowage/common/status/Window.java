@@ -1,6 +1,6 @@
 package io.stowage.common.status;
 
-import io.stowage.client.blocking.BalanceStatus;
+import io.stowage.client.blocking.internal.BalanceStatus;
 import io.stowage.common.text.Json;
 import java.time.DayOfWeek;
 import java.time.Instant;

@@ -1,8 +1,9 @@
 package io.stowage.common.timeline;
 
 import io.stowage.client.blocking.BlockingQueries;
-import io.stowage.client.blocking.SelectedQueries;
 import io.stowage.client.blocking.SpaceRow;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.SelectedQueries;
 import io.stowage.codecs.KeepAliveDecoder;
 import io.stowage.codecs.Selection;
 import io.stowage.common.journal.AppliedCommand;
@@ -55,7 +56,7 @@ final class CapacityEvents implements EventSource {
             knownBytes.put(chunk, bytes);
         } else if (Math.abs(bytes - before) > before * SIGNIFICANT_SHARE) {
             knownBytes.put(chunk, bytes);
-            add(before, bytes, state.selected(Selection.CHUNK, chunk));
+            add(before, bytes, new FleetQueries(state).selected(Selection.CHUNK, chunk));
         }
     }
 

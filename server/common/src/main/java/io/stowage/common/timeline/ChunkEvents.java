@@ -7,7 +7,9 @@ import static io.stowage.common.timeline.EventKind.MAINTENANCE;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.SelectedQueries;
+import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.SelectedQueries;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.CompleteRemovalDecoder;
@@ -80,7 +82,7 @@ final class ChunkEvents implements EventSource {
             states.put(chunk.chunk(), new State(chunk.health(), chunk.adminState(), chunk.isolation()));
             names.put(chunk.chunk(), name(fleet, chunk));
             if (chunk.adminState() == AdminState.REMOVING
-                    && !state.holders(chunk.chunk()).isEmpty()) {
+                    && !new ManagerQueries(state).holders(chunk.chunk()).isEmpty()) {
                 draining.add(chunk.chunk());
             }
         }
@@ -112,7 +114,7 @@ final class ChunkEvents implements EventSource {
         }
         if (drainChecks.isDue(command.timeMs())) {
             for (final int chunk : List.copyOf(draining)) {
-                if (state.holders(chunk).isEmpty()) {
+                if (new ManagerQueries(state).holders(chunk).isEmpty()) {
                     draining.remove(chunk);
                     summary.add(DRAINED, lookUp(chunk, state), "");
                 }
@@ -179,7 +181,7 @@ final class ChunkEvents implements EventSource {
 
     /** Returns a chunk's current name, or its last one if it has been removed. */
     private Affected lookUp(final int id, final BlockingQueries state) {
-        final SelectedQueries selected = state.selected(Selection.CHUNK, id);
+        final SelectedQueries selected = new FleetQueries(state).selected(Selection.CHUNK, id);
         final Fleet fleet = new Fleet(selected.chunks(), selected.nodes(), List.of());
         fleet.chunks().forEach(chunk -> names.put(id, name(fleet, chunk)));
         return names.getOrDefault(id, new Affected("chunk", Integer.toUnsignedString(id), "", "", ""));

@@ -1,7 +1,7 @@
 package io.stowage.common.timeline;
 
-import io.stowage.client.blocking.AuditRow;
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.internal.AuditRow;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.PauseRebalanceDecoder;

@@ -3,6 +3,8 @@ package io.stowage.common.timeline;
 import static io.stowage.common.timeline.EventKind.REBUILD;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.internal.CachingChannel;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.common.journal.AppliedCommand;
@@ -112,8 +114,11 @@ final class RebuildEvents implements EventSource {
     }
 
     private static long missingSegments(final BlockingQueries state) {
-        final BlockingQueries ems = state.cached();
-        return MissingSegments.of(ems.recovery(), ems.obstacles(), ems.holdings())
+        final BlockingQueries ems = CachingChannel.around(state);
+        return MissingSegments.of(
+                        new ManagerQueries(ems).recovery(),
+                        new ManagerQueries(ems).obstacles(),
+                        new ManagerQueries(ems).holdings())
                 .segments();
     }
 }

@@ -4,6 +4,7 @@ import static io.stowage.common.timeline.EventKind.SERVER;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ClusterStatus;
+import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.ClusterStartDecoder;
 import io.stowage.codecs.RaiseChunkIdsDecoder;
 import io.stowage.codecs.RaiseLevelDecoder;
@@ -50,7 +51,7 @@ final class ServerEvents implements EventSource {
         final ClusterStatus status = state.status();
         previousMs = status.timeMs();
         previousPosition = status.position();
-        level = state.rules().level();
+        level = new ClusterQueries(state).rules().level();
         termsByTimeMs.headMap(previousMs, true).clear();
     }
 
@@ -108,7 +109,7 @@ final class ServerEvents implements EventSource {
             }
             case RaiseLevelDecoder.TEMPLATE_ID -> {
                 final int before = level;
-                level = state.rules().level();
+                level = new ClusterQueries(state).rules().level();
                 if (!isFirstStart) {
                     summary.add(
                             UPGRADED,

@@ -1,6 +1,7 @@
 package io.stowage.common.timeline;
 
 import io.stowage.client.blocking.BlockingQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.codecs.AcceptTableDecoder;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CheckTableDecoder;
@@ -51,7 +52,7 @@ final class TableEvents implements EventSource {
     @Override
     public void onStart(final BlockingQueries state) {
         accepted.clear();
-        state.safety().extentTables().forEach(table -> accepted.put(table.em(), table.acceptedVersion()));
+        new ManagerQueries(state).extentTables().forEach(table -> accepted.put(table.em(), table.acceptedVersion()));
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.stowage.common.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.client.MemberAnswer;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.health.MemberCensus;
 import java.time.Duration;

@@ -2,18 +2,18 @@ package io.stowage.common.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.MemberAnswer;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.ClusterStatus;
-import io.stowage.client.blocking.HeadroomRow;
 import io.stowage.client.blocking.Licence;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.ObstacleRow;
-import io.stowage.client.blocking.RecoveryRow;
-import io.stowage.client.blocking.SilentChunk;
-import io.stowage.client.blocking.SteeringStatus;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
+import io.stowage.client.blocking.internal.ObstacleRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.blocking.internal.SilentChunk;
+import io.stowage.client.blocking.internal.SteeringStatus;
+import io.stowage.client.blocking.internal.TroubleRow;
+import io.stowage.client.internal.access.MemberAnswer;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.FailureDomain;

@@ -3,7 +3,7 @@ package io.stowage.common.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Health;

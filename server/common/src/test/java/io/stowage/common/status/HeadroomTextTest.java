@@ -3,9 +3,9 @@ package io.stowage.common.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HeadroomRow;
-import io.stowage.client.blocking.LossRow;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
+import io.stowage.client.blocking.internal.LossRow;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.FailureDomain;
 import io.stowage.codecs.Health;

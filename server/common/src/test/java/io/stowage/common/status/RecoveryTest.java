@@ -2,9 +2,9 @@ package io.stowage.common.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.client.blocking.ObstacleRow;
-import io.stowage.client.blocking.RecoveryRow;
-import io.stowage.client.blocking.SteeringStatus;
+import io.stowage.client.blocking.internal.ObstacleRow;
+import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.client.blocking.internal.SteeringStatus;
 import io.stowage.common.text.OutputStyle;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.MissingSegments;

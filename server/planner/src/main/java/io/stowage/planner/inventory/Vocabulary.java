@@ -1,6 +1,6 @@
 package io.stowage.planner.inventory;
 
-import io.stowage.client.blocking.HeadroomRow;
+import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.codecs.Tier;
 import io.stowage.common.text.Text;
 

@@ -1,7 +1,7 @@
 package io.stowage.server.cluster.log;
 
 import io.aeron.security.CredentialsSupplier;
-import io.stowage.client.ClusterCredentials;
+import io.stowage.client.internal.access.ClusterCredentials;
 import io.stowage.codecs.Role;
 import io.stowage.server.session.Secrets;
 import java.io.ByteArrayOutputStream;

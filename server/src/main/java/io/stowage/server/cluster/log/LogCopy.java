@@ -10,7 +10,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronException;
 import io.aeron.security.CredentialsSupplier;
-import io.stowage.client.OwnDriver;
+import io.stowage.client.internal.driver.OwnDriver;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.HostPort;

@@ -1,6 +1,7 @@
 package io.stowage.server.cluster.members;
 
-import io.stowage.client.AddressCache;
+import io.stowage.client.internal.address.Lookup;
+import io.stowage.client.internal.address.NameCache;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.cluster.config.ClusterMemberContext;
@@ -42,7 +43,7 @@ public final class MemberAddresses implements AutoCloseable {
 
     private final ClusterMemberContext ctx;
     private final MemberNameResolver names;
-    private final AddressCache cache;
+    private final NameCache cache;
     private final Path directory;
     private final Set<String> failing = new HashSet<>();
     private final PeriodicTask task = PeriodicTask.shared(
@@ -52,7 +53,7 @@ public final class MemberAddresses implements AutoCloseable {
     private Map<String, InetAddress> stored;
     private boolean hasWriteFailed;
 
-    MemberAddresses(final ClusterMemberContext ctx, final MemberNameResolver names, final AddressCache cache) {
+    MemberAddresses(final ClusterMemberContext ctx, final MemberNameResolver names, final NameCache cache) {
         this.ctx = ctx;
         this.names = names;
         this.cache = cache;
@@ -79,7 +80,7 @@ public final class MemberAddresses implements AutoCloseable {
     private void requireOwnAddress() {
         final String host = names.host(ctx.memberId());
         final boolean isListed = !names.list().host(ctx.memberId()).isEmpty();
-        if (!isListed && AddressCache.needsDns(host) && cache.address(host, 0) == null) {
+        if (!isListed && Lookup.needsNameService(host) && cache.address(host, 0) == null) {
             throw new ServerException(unresolved(ctx.memberId(), host));
         }
     }
@@ -97,7 +98,7 @@ public final class MemberAddresses implements AutoCloseable {
     private void requireReachableAddress() {
         final String host = names.host(ctx.memberId());
         final InetAddress own = cache.address(host, 0);
-        if (!AddressCache.needsDns(host) || own == null || !own.isLoopbackAddress()) {
+        if (!Lookup.needsNameService(host) || own == null || !own.isLoopbackAddress()) {
             return;
         }
         final List<InetAddress> others = ctx.members().ids().stream()
@@ -125,7 +126,7 @@ public final class MemberAddresses implements AutoCloseable {
      * refresh them in the background. Call it before any name is used.
      */
     public static MemberAddresses start(final ClusterMemberContext ctx, final MemberNameResolver names) {
-        final MemberAddresses addresses = new MemberAddresses(ctx, names, AddressCache.shared());
+        final MemberAddresses addresses = new MemberAddresses(ctx, names, NameCache.shared());
         addresses.task.start();
         return addresses;
     }
@@ -143,7 +144,7 @@ public final class MemberAddresses implements AutoCloseable {
         if (admin != null) {
             hosts.add(admin.host());
         }
-        hosts.removeIf(host -> !AddressCache.needsDns(host));
+        hosts.removeIf(host -> !Lookup.needsNameService(host));
         return hosts;
     }
 

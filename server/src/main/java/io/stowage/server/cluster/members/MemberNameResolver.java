@@ -1,7 +1,8 @@
 package io.stowage.server.cluster.members;
 
 import io.aeron.driver.NameResolverAgent;
-import io.stowage.client.AddressCache;
+import io.stowage.client.internal.address.Lookup;
+import io.stowage.client.internal.address.NameCache;
 import io.stowage.server.config.MemberEndpoints;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -81,6 +82,6 @@ public final class MemberNameResolver implements NameResolverAgent {
     @Override
     public @Nullable InetAddress resolve(final String name, final String uriParamName, final boolean isReResolution) {
         final String host = hosts.getOrDefault(name, name);
-        return AddressCache.shared().address(host, AddressCache.needsDns(host) ? lookupTimeoutNs : Long.MAX_VALUE);
+        return NameCache.shared().address(host, Lookup.needsNameService(host) ? lookupTimeoutNs : Long.MAX_VALUE);
     }
 }

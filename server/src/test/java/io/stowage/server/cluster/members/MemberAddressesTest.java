@@ -3,7 +3,7 @@ package io.stowage.server.cluster.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.client.AddressCache;
+import io.stowage.client.internal.address.NameCache;
 import io.stowage.server.cluster.config.ClusterMemberContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -72,7 +72,7 @@ class MemberAddressesTest {
                 .directory(directory)
                 .members("0=m0.test:5710,1=m1.test:5710,2=m2.test:5710")
                 .memberId(0);
-        final AddressCache cache = new AddressCache(
+        final NameCache cache = new NameCache(
                 (name, parameter, isAgain) -> {
                     final String address = addresses[name.charAt(1) - '0'];
                     return address.isEmpty() ? null : InetAddress.ofLiteral(address);
@@ -86,7 +86,7 @@ class MemberAddressesTest {
                 .directory(directory)
                 .members("0=alpha.test:5710")
                 .memberId(0);
-        final AddressCache cache = new AddressCache((name, parameter, isAgain) -> answer, () -> 0);
+        final NameCache cache = new NameCache((name, parameter, isAgain) -> answer, () -> 0);
         // Wait for the lookup here, so that the startup timeout cannot affect the test.
         cache.address("alpha.test", TimeUnit.MINUTES.toNanos(1));
         new MemberAddresses(ctx, new MemberNameResolver(ctx.members(), ListedHosts.NONE), cache).close();

@@ -9,7 +9,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.security.CredentialsSupplier;
 import io.aeron.security.NullCredentialsSupplier;
-import io.stowage.client.ClusterCredentials;
+import io.stowage.client.internal.access.ClusterCredentials;
 import io.stowage.codecs.CommandReplyDecoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.Reason;

@@ -2,6 +2,8 @@ package io.stowage.tools.node.stop;
 
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.StopLock;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
 import io.stowage.codecs.StopMode;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.Json;
@@ -74,7 +76,7 @@ public final class MayStop extends ClientCommand {
         }
         FeatureLevelChecks.requireLevel3(operator, "the check before a stop");
         final StopSet set = nodes.stopSet(operator);
-        final int level = operator.rules().level();
+        final int level = new ClusterQueries(operator).rules().level();
         final Quorum quorum = Quorum.of(operator, connection());
         final List<String> cautions = Stream.concat(
                         quorum.majorityLoss(set).stream(), quorum.unknownLocationWarning().stream())
@@ -115,7 +117,8 @@ public final class MayStop extends ClientCommand {
         final String busy = "too many checks are running, so the extent managers were not asked";
         final StopReport report = StopReport.inferred(state, set);
         if (report.answer() == Answer.YES
-                && state.safety().spread().stream().anyMatch(row -> row.nodes().none() > 0)) {
+                && new SpreadQueries(state)
+                        .spread().stream().anyMatch(row -> row.nodes().none() > 0)) {
             final List<String> reasons = List.of("some extents depend on a single node", busy);
             return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), List.of(), List.of(), false);
         }

@@ -2,6 +2,7 @@ package io.stowage.tools.node.stop;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.NodeRow;
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.codecs.DomainLevel;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.ToolException;
@@ -83,7 +84,7 @@ record RollGroup(DomainLevel level, List<String> path, int node) {
         if (nodes.isEmpty()) {
             throw new ToolException(this + " no longer exists");
         }
-        return node == 0 ? StopSet.ofDomain(state.topology(), path, nodes) : new StopSet(0, nodes);
+        return node == 0 ? StopSet.ofDomain(new FleetQueries(state).topology(), path, nodes) : new StopSet(0, nodes);
     }
 
     /** Returns a label such as {@code rack z1/r2}. */

@@ -3,8 +3,11 @@ package io.stowage.tools.node.stop;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.EmRow;
-import io.stowage.client.blocking.SpreadReporterRow;
-import io.stowage.client.blocking.SpreadRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SpreadReporterRow;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.SpreadReportState;
 import io.stowage.common.status.FleetSearch;
@@ -95,7 +98,7 @@ final class RollWaits {
         final Map<Integer, Long> lastSeenMs =
                 state.ems().stream().collect(Collectors.toMap(EmRow::em, EmRow::lastSeenMs));
         final List<Integer> uncounted = new ArrayList<>();
-        for (final SpreadReporterRow row : state.safety().reporters()) {
+        for (final SpreadReporterRow row : new ManagerQueries(state).reporters()) {
             if (row.state() == SpreadReportState.NOT_SUPPORTED) {
                 uncounted.add(row.em());
                 if (lastSeenMs.getOrDefault(row.em(), 0L) <= sinceMs) {
@@ -106,14 +109,14 @@ final class RollWaits {
                 return Optional.of("a spread report of " + StopReport.name(row.em()));
             }
         }
-        final List<SpreadRow> spread = state.safety().spread();
+        final List<SpreadRow> spread = new SpreadQueries(state).spread();
         final long degraded = spread.stream().mapToLong(SpreadRow::degraded).sum();
         if (degraded > 0) {
             return Optional.of("the repair of " + Text.count(degraded, "degraded extent"));
         } else if (uncounted.isEmpty()) {
             return spread.stream().allMatch(SpreadRow::known) ? Optional.empty() : Optional.of("spread reports");
         }
-        final Set<Integer> incomplete = StopCheck.degradedEms(state, state.troubles());
+        final Set<Integer> incomplete = StopCheck.degradedEms(state, new ClusterQueries(state).troubles());
         return uncounted.stream()
                 .filter(incomplete::contains)
                 .findFirst()
@@ -129,9 +132,10 @@ final class RollWaits {
         if (isYes && !report.leavesLastCopies()) {
             return Optional.empty();
         }
-        final List<SpreadRow> poor = state.safety().spread().stream()
-                .filter(row -> row.movesWaiting() > 0 || (!isYes && row.movesRefused() > 0))
-                .toList();
+        final List<SpreadRow> poor = new SpreadQueries(state)
+                .spread().stream()
+                        .filter(row -> row.movesWaiting() > 0 || (!isYes && row.movesRefused() > 0))
+                        .toList();
         if (poor.isEmpty()) {
             return isYes ? Optional.empty() : Optional.of("a yes: " + report.summary());
         }
@@ -157,9 +161,11 @@ final class RollWaits {
             return report.answer() == Answer.NOT_KNOWN && report.isPermanentlyUnknown();
         }
         final Set<Integer> stopping = Set.copyOf(set.ids());
-        return state.safety().reporters().stream().noneMatch(row -> row.state() == SpreadReportState.OUTDATED)
-                && state.safety().spread().stream()
-                        .allMatch(row -> row.degraded() + row.movesWaiting() + row.movesRefused() == 0)
+        return new ManagerQueries(state)
+                        .reporters().stream().noneMatch(row -> row.state() == SpreadReportState.OUTDATED)
+                && new SpreadQueries(state)
+                        .spread().stream()
+                                .allMatch(row -> row.degraded() + row.movesWaiting() + row.movesRefused() == 0)
                 && state.nodes().stream().noneMatch(node -> node.maintenance() && !stopping.contains(node.node()));
     }
 }

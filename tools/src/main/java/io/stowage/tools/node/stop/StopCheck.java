@@ -2,11 +2,15 @@ package io.stowage.tools.node.stop;
 
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.HolderRow;
-import io.stowage.client.blocking.LossRow;
-import io.stowage.client.blocking.MoverRow;
 import io.stowage.client.blocking.SpaceRow;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.CapacityQueries;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.HolderRow;
+import io.stowage.client.blocking.internal.LossRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.MoveQueries;
+import io.stowage.client.blocking.internal.MoverRow;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
@@ -68,11 +72,11 @@ public final class StopCheck {
                 .map(ChunkRow::chunk)
                 .collect(Collectors.toCollection(TreeSet::new));
         isByNode = MinSpread.isNode(state.config());
-        faults = state.troubles();
-        checkCounts(state.emsThatOweReports());
+        faults = new ClusterQueries(state).troubles();
+        checkCounts(new ManagerQueries(state).emsThatOweReports());
         final boolean isAllCounted = uncertainties.isEmpty();
-        stopping.forEach(chunk -> holders.put(chunk, state.holders(chunk)));
-        final List<LossRow> losses = state.worstLosses();
+        stopping.forEach(chunk -> holders.put(chunk, new ManagerQueries(state).holders(chunk)));
+        final List<LossRow> losses = new CapacityQueries(state).worstLosses();
         state.space().stream()
                 .filter(row -> fleet.find(row.chunk()) != null && DrainBlockers.holdsAnything(row))
                 .collect(Collectors.groupingBy(
@@ -211,8 +215,10 @@ public final class StopCheck {
     /** Returns the IDs of the extent managers whose heartbeats report missing or stale segments. */
     static Set<Integer> degradedEms(final BlockingQueries state, final List<TroubleRow> faults) {
         final Set<Integer> degraded = new HashSet<>();
-        state.recovery().stream().filter(row -> row.missing() > 0).forEach(row -> degraded.add(row.em()));
-        state.obstacles().stream().filter(row -> row.unrecoverable() > 0).forEach(row -> degraded.add(row.em()));
+        new ManagerQueries(state)
+                .recovery().stream().filter(row -> row.missing() > 0).forEach(row -> degraded.add(row.em()));
+        new ManagerQueries(state)
+                .obstacles().stream().filter(row -> row.unrecoverable() > 0).forEach(row -> degraded.add(row.em()));
         faults.stream().filter(row -> DEGRADED.contains(row.kind())).forEach(row -> degraded.add(row.subject()));
         return degraded;
     }
@@ -221,7 +227,7 @@ public final class StopCheck {
         final Map<Integer, Integer> narrowest = new TreeMap<>();
         holders.values().forEach(rows -> rows.forEach(row -> narrowest.merge(row.em(), row.narrowest(), Math::min)));
         final Map<Integer, MoverRow> movers =
-                state.moves().movers().stream().collect(Collectors.toMap(MoverRow::em, row -> row));
+                new MoveQueries(state).movers().stream().collect(Collectors.toMap(MoverRow::em, row -> row));
         final Set<Integer> degraded = degradedEms(state, faults);
         narrowest.forEach((em, width) -> {
             final MoverRow mover = movers.get(em);

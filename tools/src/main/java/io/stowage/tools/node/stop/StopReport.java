@@ -3,7 +3,9 @@ package io.stowage.tools.node.stop;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.StopResult;
-import io.stowage.client.blocking.TroubleRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.SpreadReportState;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopBasis;
@@ -64,11 +66,12 @@ record StopReport(
             return new StopReport(Answer.NO, reasons, List.of(), List.of(), ems, false);
         }
         // Refused reports are no part of the replicated state, so the server's answer ignores them.
-        final List<Integer> refused = state.troubles().stream()
-                .filter(fault -> fault.kind() == TroubleKind.REPORT_REFUSED)
-                .map(TroubleRow::subject)
-                .filter(id -> ems.stream().noneMatch(em -> em.em() == id && em.basis() == StopBasis.COUNTED))
-                .toList();
+        final List<Integer> refused = new ClusterQueries(state)
+                .troubles().stream()
+                        .filter(fault -> fault.kind() == TroubleKind.REPORT_REFUSED)
+                        .map(TroubleRow::subject)
+                        .filter(id -> ems.stream().noneMatch(em -> em.em() == id && em.basis() == StopBasis.COUNTED))
+                        .toList();
         if (result.answer() == StopAnswer.YES && refused.isEmpty()) {
             return yes(ems);
         }
@@ -90,8 +93,10 @@ record StopReport(
                 .sorted()
                 .toList();
         final boolean awaitsCount = result.answer() == StopAnswer.YES
-                && state.safety().reporters().stream()
-                        .anyMatch(row -> row.state() == SpreadReportState.CURRENT && refused.contains(row.em()));
+                && new ManagerQueries(state)
+                        .reporters().stream()
+                                .anyMatch(
+                                        row -> row.state() == SpreadReportState.CURRENT && refused.contains(row.em()));
         return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), emsToQuery, ems, awaitsCount);
     }
 

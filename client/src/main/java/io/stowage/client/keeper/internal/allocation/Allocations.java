@@ -16,11 +16,9 @@ import io.stowage.client.keeper.internal.cluster.ReportRequests;
 import io.stowage.client.keeper.internal.table.ExtentAccounting;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.table.TableChange;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
-import io.stowage.client.space.SpaceClass;
-import io.stowage.codecs.Provision;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
@@ -57,9 +55,6 @@ public final class Allocations {
         final ExtentPolicy policy;
         final long burst;
         final CompletableFuture<Extent> result = new CompletableFuture<>();
-
-        @Nullable
-        Long firstAmbiguousRefusalNs;
 
         /** Whether the PERFORMANCE tier has just refused this allocation, so that the CAPACITY tier is tried next. */
         boolean isFallingBack;
@@ -319,7 +314,7 @@ public final class Allocations {
                         cause.reason()));
     }
 
-    public int poll(final ExtentProtocol protocol, final long timeNs) {
+    public int poll(final ManagerProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         int work = 0;
         // An application may cancel and repeat its allocations throughout an outage.
@@ -351,7 +346,7 @@ public final class Allocations {
     }
 
     /** Takes the next step of an allocation. Returns false if the others need not be tried in this poll. */
-    private boolean advance(final ExtentProtocol protocol, final PendingAllocation allocation) {
+    private boolean advance(final ManagerProtocol protocol, final PendingAllocation allocation) {
         if (allocation.isSaving) {
             return true;
         }
@@ -391,7 +386,7 @@ public final class Allocations {
     }
 
     /** Takes a prefetched placement, or else asks the server. Returns false if no request can be sent now. */
-    private boolean place(final ExtentProtocol protocol, final PendingAllocation allocation) {
+    private boolean place(final ManagerProtocol protocol, final PendingAllocation allocation) {
         if (prefetcher.isEnabled() && takeFromStock(allocation)) {
             return true;
         }
@@ -490,7 +485,7 @@ public final class Allocations {
                 : request.erasureCode(kind.dataShards(), kind.segments() - kind.dataShards());
     }
 
-    private boolean sendRequest(final ExtentProtocol protocol, final PendingAllocation allocation) {
+    private boolean sendRequest(final ManagerProtocol protocol, final PendingAllocation allocation) {
         if (!chunks.isLoaded() && (allocation.policy.attachedNode() != 0 || allocation.policy.preferredZone() != 0)) {
             return false;
         }
@@ -520,8 +515,7 @@ public final class Allocations {
         }
         final AllocatedItem item = AllocatedItem.listOf(reply).getFirst();
         if (item.result() != ResultCode.OK) {
-            final boolean waits =
-                    prefetcher.releaseSpaceFor(allocation.kind(), item.reason()) || isWorthWaiting(allocation, item);
+            final boolean waits = prefetcher.releaseSpaceFor(allocation.kind(), item.reason()) || isWorthWaiting(item);
             if (waits) {
                 // A space report frees the reserved space that thin extents do not use.
                 reports.request();
@@ -599,25 +593,13 @@ public final class Allocations {
     /**
      * Returns whether to retry a refused allocation. It is always retried if the server's reason is transient. It is
      * retried for up to 30 s if space is lacking after a lost reply, whose reservation holds space until the next
-     * report; or if the server gives no reason (version 0.2) and the refusal looks transient.
+     * report.
      */
-    private boolean isWorthWaiting(final PendingAllocation allocation, final AllocatedItem item) {
-        final boolean hasReason = item.reason() != Reason.NONE;
-        if (hasReason && item.waitingHelps()) {
-            return true;
-        }
-        final boolean lacksSpace = item.result() == ResultCode.NO_SPACE;
-        if (lacksSpace && replyLostAtNs != null && nowNs - replyLostAtNs < AMBIGUOUS_REFUSAL_RETRY_NS) {
-            return true;
-        }
-        final boolean isThin = SpaceClass.provision(allocation.kind().spaceClass()) == Provision.THIN;
-        if (hasReason || !(item.waitingHelps() || (lacksSpace && isThin))) {
-            return false;
-        }
-        if (allocation.firstAmbiguousRefusalNs == null) {
-            allocation.firstAmbiguousRefusalNs = nowNs;
-        }
-        return nowNs - allocation.firstAmbiguousRefusalNs < AMBIGUOUS_REFUSAL_RETRY_NS;
+    private boolean isWorthWaiting(final AllocatedItem item) {
+        return item.waitingHelps()
+                || (item.result() == ResultCode.NO_SPACE
+                        && replyLostAtNs != null
+                        && nowNs - replyLostAtNs < AMBIGUOUS_REFUSAL_RETRY_NS);
     }
 
     public void onRefused(

@@ -12,10 +12,11 @@ import io.stowage.client.keeper.internal.cluster.ChunkMap;
 import io.stowage.client.keeper.internal.cluster.ReportRequests;
 import io.stowage.client.keeper.internal.table.ExtentAccounting;
 import io.stowage.client.keeper.internal.table.TableChange;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.SpaceAccess;
 import io.stowage.codecs.PlacementCheckReplyDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReserveForAllocationReplyDecoder;
@@ -294,7 +295,7 @@ public final class Prefetcher {
     // Refills
     // ----------------------------------------------------------------------------------------------------
 
-    public int poll(final ExtentProtocol protocol, final long timeNs) {
+    public int poll(final ManagerProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         if (isConnected && protocol.state() != ExtentState.READY) {
             targets.onDisconnected(nowNs);
@@ -335,7 +336,7 @@ public final class Prefetcher {
         }
     }
 
-    private int refill(final ExtentProtocol protocol) {
+    private int refill(final ManagerProtocol protocol) {
         long extentsLeft = settings.maxPrefetchedExtents;
         long bytesLeft = settings.maxPrefetchedBytes;
         for (final Stock stock : stocks.values()) {
@@ -466,7 +467,7 @@ public final class Prefetcher {
     // Drops
     // ----------------------------------------------------------------------------------------------------
 
-    private int check(final ExtentProtocol protocol, final List<Stock> all) {
+    private int check(final ManagerProtocol protocol, final List<Stock> all) {
         final long free = MAX_CHECKS_IN_FLIGHT
                 - all.stream().filter(stock -> stock.check.isInFlight(nowNs)).count();
         int sent = 0;
@@ -548,7 +549,7 @@ public final class Prefetcher {
     /**
      * Begins to drop the prefetched placements that use a chunk which has stopped accepting segments. From now on,
      * none of them is handed out. This cannot wait for the server to validate them: a stop check (a request to take
-     * nodes down) is answered right afterwards, and older servers validate no placements.
+     * nodes down) is answered right afterwards, and no placements are validated below feature level 5.
      */
     private void onChunkClosed() {
         stocks.values().forEach(stock -> stock.sweep.restart());
@@ -574,7 +575,7 @@ public final class Prefetcher {
     private void drop(final Stock stock, final int[] placement) {
         final ExtentKind kind = stock.key.kind();
         for (final int chunk : placement) {
-            accounting.ledger().dropPrefetched(chunk, kind.spaceClass(), kind.segmentBytes());
+            SpaceAccess.INSTANCE.dropPrefetched(accounting.ledger(), chunk, kind.spaceClass(), kind.segmentBytes());
         }
         dropped++;
         droppedInVersion = accounting.ledger().version();

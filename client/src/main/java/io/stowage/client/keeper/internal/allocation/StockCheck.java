@@ -1,7 +1,7 @@
 package io.stowage.client.keeper.internal.allocation;
 
-import io.stowage.client.space.ExtentProtocol;
-import io.stowage.client.space.PlacementKind;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.PlacementKind;
 import io.stowage.codecs.PlacementCheckReplyDecoder;
 import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +79,7 @@ final class StockCheck {
      * Sends the next batch of prefetched placements to the server for validation if one is due, and returns whether it
      * did.
      */
-    boolean send(final ExtentProtocol protocol, final long nowNs) {
+    boolean send(final ManagerProtocol protocol, final long nowNs) {
         if (remaining() <= 0 || isInFlight(nowNs)) {
             return false;
         }

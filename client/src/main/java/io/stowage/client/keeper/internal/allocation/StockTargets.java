@@ -2,7 +2,7 @@ package io.stowage.client.keeper.internal.allocation;
 
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -86,7 +86,7 @@ final class StockTargets {
         allowances.clear();
     }
 
-    void update(final ExtentProtocol protocol, final Collection<Stock> stocks, final long nowNs) {
+    void update(final ManagerProtocol protocol, final Collection<Stock> stocks, final long nowNs) {
         allowances.values().forEach(allowance -> allowance.wanted = 0);
         for (final Stock stock : stocks) {
             allowances.computeIfAbsent(stock.key.kind(), ignored -> new Allowance(nowNs)).wanted += stock.wanted(nowNs);
@@ -116,7 +116,7 @@ final class StockTargets {
     }
 
     private static void query(
-            final ExtentProtocol protocol, final ExtentKind kind, final Allowance allowance, final long nowNs) {
+            final ManagerProtocol protocol, final ExtentKind kind, final Allowance allowance, final long nowNs) {
         if (nowNs - allowance.nextQueryNs >= 0) {
             final long correlationId = protocol.queryPrefetch(
                     kind.pool(), kind.spaceClass(), kind.segmentBytes(), kind.segments(), kind.dataShards());

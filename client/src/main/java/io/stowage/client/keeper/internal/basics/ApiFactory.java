@@ -1,5 +1,6 @@
 package io.stowage.client.keeper.internal.basics;
 
+import io.stowage.client.internal.bridge.Bridges;
 import io.stowage.client.keeper.BlockCopier;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Conversion;
@@ -10,17 +11,14 @@ import io.stowage.client.keeper.ExtentWrite;
 import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.KeeperCounters;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the API's objects whose constructors are not public. Java has no access level between a package and everyone,
- * so the API's package implements this interface, and the internal packages call it.
+ * Creates the API's objects whose constructors are not public.
  */
 @SuppressWarnings("doclint:missing")
 public interface ApiFactory {
-    ApiFactory INSTANCE = Registry.load();
+    ApiFactory INSTANCE = Bridges.load(ApiFactory.class, "io.stowage.client.keeper.ApiConstructors");
 
     /** What a {@link Copy} or {@link Conversion} needs from the keeper. Any thread may call it. */
     interface CopyControl {
@@ -50,24 +48,4 @@ public interface ApiFactory {
     ExtentWrite write(WriteListener listener, long extent, long offset, long length, FencingToken token);
 
     KeeperCounters counters(CounterValues values);
-
-    /** Receives the one implementation, which registers itself when its class is initialised. */
-    final class Registry {
-        private static @Nullable ApiFactory registered;
-
-        private Registry() {}
-
-        public static void register(final ApiFactory factory) {
-            registered = factory;
-        }
-
-        private static ApiFactory load() {
-            try {
-                Class.forName("io.stowage.client.keeper.ApiConstructors");
-            } catch (final ClassNotFoundException impossible) {
-                throw new IllegalStateException("the SDK's jar is incomplete", impossible);
-            }
-            return Objects.requireNonNull(registered);
-        }
-    }
 }

@@ -19,7 +19,7 @@ import io.stowage.client.keeper.internal.safety.GuardedDisks;
 import io.stowage.client.keeper.internal.safety.Permits;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.trust.TableProof;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ApplicationCall;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -156,7 +156,7 @@ public final class OrphanCollector {
      * Starts deleting the orphans (segments that the extent table does not refer to) that are safe to delete now, and
      * returns the number checked.
      */
-    public int poll(final ExtentProtocol protocol, final long nowNs) {
+    public int poll(final ManagerProtocol protocol, final long nowNs) {
         if (!chunks.isCurrent(protocol)) {
             return 0;
         }
@@ -188,7 +188,7 @@ public final class OrphanCollector {
         return awaitingLookup.size() < MAX_DELETION_LOOKUPS ? waiting.pollDue(nowNs) : null;
     }
 
-    private void review(final ExtentProtocol protocol, final DiskSegment segment, final long nowNs) {
+    private void review(final ManagerProtocol protocol, final DiskSegment segment, final long nowNs) {
         final Chunk chunk = chunks.get(segment.chunk());
         final Extent extent = table.extent(segment.extent());
         if (extent != null) {

@@ -7,7 +7,7 @@ import io.stowage.client.keeper.LeaseHintListener;
 import io.stowage.client.keeper.Location;
 import io.stowage.client.keeper.Segment;
 import io.stowage.client.space.ChunkListing;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
@@ -155,7 +155,7 @@ public final class ChunkMap implements ChunkListing.Listener {
      * Returns whether this map is up to date: the chunk list has been read in this session, and the server is
      * reachable. If not, any chunk may have failed or restarted unnoticed.
      */
-    public boolean isCurrent(final ExtentProtocol protocol) {
+    public boolean isCurrent(final ManagerProtocol protocol) {
         return isLoaded && protocol.isServerReachable();
     }
 
@@ -282,7 +282,7 @@ public final class ChunkMap implements ChunkListing.Listener {
     }
 
     private static int zone(final ChunksReplyDecoder.RowsDecoder row) {
-        return row.zone() == ChunksReplyDecoder.RowsDecoder.zoneNullValue() ? 0 : (int) row.zone();
+        return (int) row.zone();
     }
 
     private void count(final @Nullable Location location, final int sign) {

@@ -1,7 +1,7 @@
 package io.stowage.client.keeper.internal.cluster;
 
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
-import io.stowage.client.space.KeeperChannel;
+import io.stowage.client.space.internal.KeeperChannel;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.LeaseHintListener;
 import io.stowage.client.keeper.internal.basics.DeadlineQueue;
 import io.stowage.client.keeper.internal.calls.CallDispatcher;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.LeaseOwnerReplyDecoder;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public final class LeaseOwners {
      * request order, so a chunk on the attached node is listed first.
      */
     public CompletableFuture<List<Chunk>> find(
-            final ExtentProtocol protocol, final Extent extent, final int attachedNode, final long nowNs) {
+            final ManagerProtocol protocol, final Extent extent, final int attachedNode, final long nowNs) {
         final List<Integer> candidates = new ArrayList<>(extent.currentChunks());
         candidates.sort(
                 (one, other) -> Boolean.compare(chunks.isOn(other, attachedNode), chunks.isOn(one, attachedNode)));

@@ -1,6 +1,6 @@
 package io.stowage.client.keeper.internal.cluster;
 
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ public final class ReportRequests {
         isRequested = true;
     }
 
-    public void poll(final ExtentProtocol protocol, final long nowNs) {
+    public void poll(final ManagerProtocol protocol, final long nowNs) {
         if (isRequested && (lastReportNs == null || nowNs - lastReportNs >= MIN_INTERVAL_NS)) {
             isRequested = false;
             lastReportNs = nowNs;

@@ -3,7 +3,9 @@ package io.stowage.client.keeper.internal.rebuild;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.EmRow;
-import io.stowage.client.blocking.HolderRow;
+import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.HolderRow;
+import io.stowage.client.blocking.internal.ManagerQueries;
 import io.stowage.client.keeper.TableRebuild;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.TroubleKind;
@@ -31,12 +33,14 @@ public record RebuildRecord(boolean hasReport, boolean isFromBackup, long bytes,
         }
         final Map<Integer, HolderRow> holdings = new TreeMap<>();
         for (final ChunkRow chunk : chunks) {
-            server.holders(chunk.chunk()).stream()
-                    .filter(row -> row.em() == manager.em())
-                    .forEach(row -> holdings.put(chunk.chunk(), row));
+            new ManagerQueries(server)
+                    .holders(chunk.chunk()).stream()
+                            .filter(row -> row.em() == manager.em())
+                            .forEach(row -> holdings.put(chunk.chunk(), row));
         }
-        final boolean isFromBackup = server.troubles().stream()
-                .anyMatch(row -> row.kind() == TroubleKind.REPORT_OUTDATED && row.subject() == manager.em());
+        final boolean isFromBackup = new ClusterQueries(server)
+                .troubles().stream()
+                        .anyMatch(row -> row.kind() == TroubleKind.REPORT_OUTDATED && row.subject() == manager.em());
         return new RebuildRecord(manager.lastVersion() > 0, isFromBackup, manager.reportedBytes(), holdings);
     }
 

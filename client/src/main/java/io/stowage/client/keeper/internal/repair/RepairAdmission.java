@@ -9,8 +9,8 @@ import io.stowage.client.keeper.internal.repair.RepairBacklog.Cause;
 import io.stowage.client.keeper.internal.repair.RepairBacklog.Entry;
 import io.stowage.client.keeper.internal.repair.RepairBacklog.Group;
 import io.stowage.client.keeper.internal.table.TableAccess;
-import io.stowage.client.space.ExtentProtocol;
-import io.stowage.client.space.KeeperChannel;
+import io.stowage.client.space.internal.KeeperChannel;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import java.util.ArrayDeque;
@@ -214,7 +214,7 @@ public final class RepairAdmission {
     }
 
     /** Looks for stalled jobs, and lets extents return that were set aside. Returns the number of stalled jobs found. */
-    int poll(final ExtentProtocol protocol, final long nowNs) {
+    int poll(final ManagerProtocol protocol, final long nowNs) {
         if (backlog.size() == 0) {
             unchecked.clear();
             return 0;
@@ -248,7 +248,7 @@ public final class RepairAdmission {
     }
 
     /** Frees the quota of a stalled job. Returns false if that must wait. */
-    private boolean onStalled(final ExtentProtocol protocol, final RepairJob job) {
+    private boolean onStalled(final ManagerProtocol protocol, final RepairJob job) {
         if (stalled.size() < MAX_STALLED_JOBS) {
             release(job);
             stalled.add(job);
@@ -274,7 +274,7 @@ public final class RepairAdmission {
     }
 
     /** Takes a job's requests out of the queue, unless the extent has something else to try. */
-    private boolean withdraw(final ExtentProtocol protocol, final RepairJob job) {
+    private boolean withdraw(final ManagerProtocol protocol, final RepairJob job) {
         final boolean areSiblingsStalled =
                 job.siblings().stream().allMatch(each -> each.state() == JobState.ENDED || isStalled(each));
         try {

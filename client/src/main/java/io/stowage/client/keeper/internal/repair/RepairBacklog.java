@@ -1,6 +1,6 @@
 package io.stowage.client.keeper.internal.repair;
 
-import io.stowage.client.space.KeeperChannel;
+import io.stowage.client.space.internal.KeeperChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

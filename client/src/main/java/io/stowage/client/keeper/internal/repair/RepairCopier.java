@@ -25,7 +25,7 @@ import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.trust.Fencing;
 import io.stowage.client.keeper.internal.writes.CopyProgress;
 import io.stowage.client.keeper.internal.writes.WriteGate;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ApplicationCall;
 import java.util.List;
 import java.util.Objects;
@@ -99,7 +99,7 @@ public final class RepairCopier {
     }
 
     /** Advances a RESERVED job. Returns false if it is still in that state. */
-    boolean begin(final ExtentProtocol protocol, final RepairJob job) {
+    boolean begin(final ManagerProtocol protocol, final RepairJob job) {
         final Extent extent = accounting.extent(job.extent());
         final int destination = job.reposition().destination();
         if (extent == null || writes.isCopying(job.extent()) || !planner.isStillWanted(job, extent)) {
@@ -132,13 +132,13 @@ public final class RepairCopier {
         return job.state() != JobState.RESERVED;
     }
 
-    private boolean giveUp(final ExtentProtocol protocol, final RepairJob job, final String reason) {
+    private boolean giveUp(final ManagerProtocol protocol, final RepairJob job, final String reason) {
         outcomes.onGivenUp(protocol, job, reason, nowNs + RepairJobs.RECHECK_NS, nowNs);
         return true;
     }
 
     private void startCopy(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final RepairJob job,
             final Extent extent,
             final Overwrite overwrite,
@@ -170,7 +170,7 @@ public final class RepairCopier {
                 () -> outcomes.onFailed(protocol, job, "the copy to chunk " + destination + " has failed", nowNs));
     }
 
-    private void store(final ExtentProtocol protocol, final RepairJob job, final long generation) {
+    private void store(final ManagerProtocol protocol, final RepairJob job, final long generation) {
         final Extent extent;
         try {
             extent = accounting.extent(job.extent());
@@ -214,7 +214,7 @@ public final class RepairCopier {
      * Returns whether the copy would replace a good segment although its destination may have failed, or its node may
      * have been cleared to stop on the basis of that segment.
      */
-    private boolean isRiskyReplacement(final ExtentProtocol protocol, final RepairJob job, final Extent extent) {
+    private boolean isRiskyReplacement(final ManagerProtocol protocol, final RepairJob job, final Extent extent) {
         final int replaced = job.plan().chunk();
         final int destination = job.reposition().destination();
         // The chunk of a segment that is being rebuilt may have come back.
@@ -226,7 +226,7 @@ public final class RepairCopier {
                         || !chunks.isAlive(destination));
     }
 
-    private void save(final ExtentProtocol protocol, final RepairJob job, final Extent extent, final long generation) {
+    private void save(final ManagerProtocol protocol, final RepairJob job, final Extent extent, final long generation) {
         // Unlike a replica, a shard with an unfinished write cannot refresh its siblings, so its generation must not
         // make them stale.
         final long savedGeneration = extent.kind().dataShards() == 0 ? generation : extent.generation();

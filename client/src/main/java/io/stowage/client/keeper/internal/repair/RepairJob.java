@@ -8,8 +8,8 @@ import io.stowage.client.keeper.internal.copy.JobLifecycle;
 import io.stowage.client.keeper.internal.copy.SourceChoice;
 import io.stowage.client.keeper.internal.listing.Listings;
 import io.stowage.client.keeper.internal.writes.CopyProgress;
-import io.stowage.client.space.KeeperChannel;
 import io.stowage.client.space.Reposition;
+import io.stowage.client.space.internal.SpaceAccess;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import java.util.ArrayList;
@@ -234,7 +234,7 @@ final class RepairJob {
 
     /** Returns whether the server's limits have delayed the latest attempt. */
     boolean hasWaitedForSlot() {
-        return hadWaitedForSlot || KeeperChannel.hasWaitedForSlot(reposition());
+        return hadWaitedForSlot || SpaceAccess.INSTANCE.hasWaitedForSlot(reposition());
     }
 
     boolean lacksDestination() {

@@ -3,8 +3,7 @@ package io.stowage.client.keeper.internal.repair;
 import io.stowage.client.keeper.JobState;
 import io.stowage.client.keeper.internal.basics.DeadlineQueue;
 import io.stowage.client.keeper.internal.listing.Listings;
-import io.stowage.client.space.ExtentProtocol;
-import io.stowage.client.space.MovePicker;
+import io.stowage.client.space.internal.ManagerProtocol;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -26,14 +25,14 @@ public final class RepairJobs {
     /** The last destination of each extent whose copies fail again and again. */
     private final Map<Long, Integer> failing = new HashMap<>();
 
-    private @Nullable MovePicker picker;
+    private @Nullable ManagerProtocol protocol;
 
     public RepairJobs(final Listings listings) {
         this.listings = listings;
     }
 
-    public void setPicker(final MovePicker movePicker) {
-        picker = movePicker;
+    public void attach(final ManagerProtocol newProtocol) {
+        protocol = newProtocol;
     }
 
     @Nullable
@@ -73,8 +72,8 @@ public final class RepairJobs {
     /** Schedules a check of whether an extent needs a repair, and withdraws its queued balance, spread or locality move. */
     void review(final long extent, final long atNs) {
         reviews.add(extent, atNs);
-        if (picker != null) {
-            picker.withdraw(extent);
+        if (protocol != null) {
+            protocol.withdrawMove(extent);
         }
     }
 
@@ -122,7 +121,7 @@ public final class RepairJobs {
      * Removes from the queue the copies of the extent's other segments that were added while this job had no
      * destination. One whose request has been sent stays until a later review.
      */
-    static void withdrawSiblings(final ExtentProtocol protocol, final RepairJob job) {
+    static void withdrawSiblings(final ManagerProtocol protocol, final RepairJob job) {
         for (final RepairJob sibling : job.siblings()) {
             if (sibling.state() == JobState.REQUESTED && protocol.repositions().remove(sibling.reposition())) {
                 sibling.onEnded("it was withdrawn");

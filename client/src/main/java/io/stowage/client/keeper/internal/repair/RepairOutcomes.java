@@ -11,7 +11,7 @@ import io.stowage.client.keeper.internal.listing.DiskSegment;
 import io.stowage.client.keeper.internal.listing.Listings;
 import io.stowage.client.keeper.internal.repair.RunningCopies.Outcome;
 import io.stowage.client.keeper.internal.writes.WriteGate;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import java.util.function.IntConsumer;
 
 /** Ends the attempt of a {@link RepairJob}: releases what it holds, and queues the segment that is left over for deletion. */
@@ -67,7 +67,7 @@ public final class RepairOutcomes {
 
     /** Ends an attempt without blaming its chunks, and has the extent planned again at {@code reviewAtNs}. */
     void onGivenUp(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final RepairJob job,
             final String reason,
             final long reviewAtNs,
@@ -76,7 +76,7 @@ public final class RepairOutcomes {
     }
 
     private void endUnsaved(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final RepairJob job,
             final Outcome outcome,
             final String reason,
@@ -91,7 +91,7 @@ public final class RepairOutcomes {
     }
 
     /** Ends an attempt, delays the next one, and has the disks that it used compared with the table. */
-    void onFailed(final ExtentProtocol protocol, final RepairJob job, final String reason, final long nowNs) {
+    void onFailed(final ManagerProtocol protocol, final RepairJob job, final String reason, final long nowNs) {
         final boolean hasCopied = job.state() != JobState.RESERVED;
         countFailure(protocol, job, reason, nowNs);
         endUnsaved(protocol, job, Outcome.FAILED, reason, nowNs, nowNs);
@@ -101,7 +101,7 @@ public final class RepairOutcomes {
     }
 
     private void countFailure(
-            final ExtentProtocol protocol, final RepairJob job, final String reason, final long nowNs) {
+            final ManagerProtocol protocol, final RepairJob job, final String reason, final long nowNs) {
         final RepairHistory history = job.owner().history();
         final int destination = job.reposition().destination();
         history.endLastResort();
@@ -130,7 +130,7 @@ public final class RepairOutcomes {
         copy.sources().forEach(source -> suspectListener.accept(source.id()));
     }
 
-    private static void release(final ExtentProtocol protocol, final RepairJob job) {
+    private static void release(final ManagerProtocol protocol, final RepairJob job) {
         if (job.state() != JobState.ABANDONED) {
             protocol.endReposition(job.reposition(), false);
         }

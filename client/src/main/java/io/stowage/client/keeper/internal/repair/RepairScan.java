@@ -2,6 +2,7 @@ package io.stowage.client.keeper.internal.repair;
 
 import io.stowage.client.keeper.internal.table.ExtentAccounting;
 import io.stowage.client.keeper.internal.table.ExtentsByChunk;
+import io.stowage.client.space.internal.SpaceAccess;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ public final class RepairScan {
         }
         if (slice.isEmpty() && !isAllReviewed) {
             // This also finds the extents on chunks that the server no longer knows, for which no event will arrive.
-            cursor = accounting.index().slice(cursor, ExtentsByChunk.PAGE_SIZE, slice);
+            cursor = SpaceAccess.INSTANCE.slice(accounting.index(), cursor, ExtentsByChunk.PAGE_SIZE, slice);
             isAllReviewed = cursor == 0;
         }
         for (; work < ExtentsByChunk.PAGE_SIZE && !slice.isEmpty(); work++) {

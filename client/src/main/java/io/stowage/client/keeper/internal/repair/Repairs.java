@@ -12,9 +12,9 @@ import io.stowage.client.keeper.internal.listing.Listings;
 import io.stowage.client.keeper.internal.table.Policies;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.writes.WriteGate;
-import io.stowage.client.space.ExtentProtocol;
-import io.stowage.client.space.KeeperChannel;
 import io.stowage.client.space.Reposition;
+import io.stowage.client.space.internal.KeeperChannel;
+import io.stowage.client.space.internal.ManagerProtocol;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -212,7 +212,7 @@ public final class Repairs {
         refused.add(RepairJob.of(reposition));
     }
 
-    public int poll(final ExtentProtocol protocol, final long timeNs) {
+    public int poll(final ManagerProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         copier.onPoll(nowNs);
         running.releaseStalled(protocol);
@@ -238,7 +238,7 @@ public final class Repairs {
         return pollsBehind > 0 && pollsBehind < JOB_WORK;
     }
 
-    private int handleRefusals(final ExtentProtocol protocol) {
+    private int handleRefusals(final ManagerProtocol protocol) {
         int work = 0;
         for (; work < WORK_PER_POLL && !refused.isEmpty(); work += JOB_WORK) {
             onRefused(protocol, refused.remove());
@@ -246,7 +246,7 @@ public final class Repairs {
         return work;
     }
 
-    private int reviewDue(final ExtentProtocol protocol) {
+    private int reviewDue(final ManagerProtocol protocol) {
         int work = 0;
         for (Long extent; work < WORK_PER_POLL && (extent = jobs.nextReview(nowNs)) != null; ) {
             admission.onReviewed(extent);
@@ -275,7 +275,7 @@ public final class Repairs {
     }
 
     /** Creates jobs for the extents whose turn in the backlog has come. */
-    private int admit(final ExtentProtocol protocol) {
+    private int admit(final ManagerProtocol protocol) {
         int work = 0;
         while (work < WORK_PER_POLL && (admitsFromNs == null || nowNs - admitsFromNs >= 0)) {
             final RepairBacklog.Entry entry = admission.next();
@@ -299,7 +299,7 @@ public final class Repairs {
         return work;
     }
 
-    private int beginReserved(final ExtentProtocol protocol) {
+    private int beginReserved(final ManagerProtocol protocol) {
         int work = 0;
         // A job that must go on waiting uses up the limit, but is no progress.
         int attempts = 0;
@@ -332,7 +332,7 @@ public final class Repairs {
     }
 
     /** Brings the request of a job that is not copying up to date, or ends the job if nothing is left to do. */
-    private void plan(final ExtentProtocol protocol, final RepairJob job) {
+    private void plan(final ManagerProtocol protocol, final RepairJob job) {
         RepairJobs.withdrawSiblings(protocol, job);
         if (!job.siblings().isEmpty()) {
             review(job.extent(), nowNs + RepairJobs.RECHECK_NS);
@@ -372,7 +372,7 @@ public final class Repairs {
     }
 
     private void request(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final RepairJob job,
             final Extent extent,
             final RepairPlan plan,
@@ -394,7 +394,7 @@ public final class Repairs {
         admission.onRequested(job);
     }
 
-    private void onRefused(final ExtentProtocol protocol, final RepairJob job) {
+    private void onRefused(final ManagerProtocol protocol, final RepairJob job) {
         jobs.reviewBlocked(job.extent(), job.history().onRefused(nowNs));
         if (writes.isCopying(job.extent())) {
             // During a rebuild in the other tier, they would be reported as waiting for space.
@@ -426,7 +426,7 @@ public final class Repairs {
         }
     }
 
-    private void queueSiblings(final ExtentProtocol protocol, final RepairJob job, final Extent extent) {
+    private void queueSiblings(final ManagerProtocol protocol, final RepairJob job, final Extent extent) {
         if (!job.siblings().isEmpty()) {
             return;
         }

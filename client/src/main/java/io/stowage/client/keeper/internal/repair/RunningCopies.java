@@ -6,7 +6,7 @@ import io.stowage.client.keeper.JobState;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.writes.CopyProgress;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -91,7 +91,7 @@ public final class RunningCopies {
     }
 
     /** Returns whether the keeper's own limit keeps queued copies from being requested. */
-    boolean holdsBackOthers(final ExtentProtocol protocol) {
+    boolean holdsBackOthers(final ManagerProtocol protocol) {
         return byExtent.size() >= pace.limit() && protocol.repositions().size() > 0;
     }
 
@@ -110,7 +110,7 @@ public final class RunningCopies {
      * Keeps copies that hang from delaying other extents: they do not count towards the limit, and cancelled ones
      * also lose their space and slots. Their own extents stay blocked, because the calls may still write.
      */
-    void releaseStalled(final ExtentProtocol protocol) {
+    void releaseStalled(final ManagerProtocol protocol) {
         for (int i = Math.min(byExtent.size(), CHECKS_PER_POLL); i > 0; i--) {
             final Running each =
                     Objects.requireNonNull(byExtent.pollFirstEntry()).getValue();
@@ -129,7 +129,7 @@ public final class RunningCopies {
         }
         final long limit = (long) pace.limit() + stalled.size();
         protocol.repositions().maxRunning((int) Math.min(limit, Integer.MAX_VALUE));
-        protocol.repositions().adaptsMaxRunning(!pace.isAtMaximum());
+        protocol.adaptsMaxRunning(!pace.isAtMaximum());
     }
 
     void remove(final long extent, final Outcome outcome, final long nowNs) {

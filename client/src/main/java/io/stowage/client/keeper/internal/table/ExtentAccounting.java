@@ -8,8 +8,9 @@ import io.stowage.client.keeper.internal.basics.IdSet;
 import io.stowage.client.keeper.internal.table.TableChange.Origin;
 import io.stowage.client.space.ExtentIndex;
 import io.stowage.client.space.ExtentLedger;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.Reposition;
+import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.SpaceAccess;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -98,7 +99,7 @@ public final class ExtentAccounting {
         updateListener = updates;
     }
 
-    public void attach(final ExtentProtocol protocol) {
+    public void attach(final ManagerProtocol protocol) {
         undoInsert = extent -> forget(protocol, extent);
     }
 
@@ -193,7 +194,8 @@ public final class ExtentAccounting {
         final TableChange change = add(extent, ledger.version());
         if (!change.isNotStored()) {
             for (final Segment segment : extent.segments()) {
-                ledger.usePrefetched(
+                SpaceAccess.INSTANCE.usePrefetched(
+                        ledger,
                         segment.chunk(),
                         extent.kind().spaceClass(),
                         extent.kind().segmentBytes());
@@ -224,7 +226,7 @@ public final class ExtentAccounting {
      * the finished copy {@code reposition}. Only if that is stored, releases the old segment's space and ends the copy.
      */
     public TableChange replace(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final Extent extent,
             final int index,
             final long generation,
@@ -248,7 +250,7 @@ public final class ExtentAccounting {
      *     become thin.
      */
     public TableChange convert(
-            final ExtentProtocol protocol, final Extent before, final Extent after, final long version) {
+            final ManagerProtocol protocol, final Extent before, final Extent after, final long version) {
         return change(before, after, Origin.KEEPER).whenKnown(isStored -> {
             if (isStored) {
                 releaseLayout(protocol, before, version);
@@ -256,7 +258,7 @@ public final class ExtentAccounting {
         });
     }
 
-    private void releaseLayout(final ExtentProtocol protocol, final Extent before, final long version) {
+    private void releaseLayout(final ManagerProtocol protocol, final Extent before, final long version) {
         final ExtentKind kind = before.kind();
         for (final Segment segment : before.segments()) {
             if (version == 0) {
@@ -278,7 +280,7 @@ public final class ExtentAccounting {
         return version(id) == 0;
     }
 
-    public TableChange remove(final ExtentProtocol protocol, final Extent extent, final Origin origin) {
+    public TableChange remove(final ManagerProtocol protocol, final Extent extent, final Origin origin) {
         return table.write(extent, null, origin).whenKnown(isStored -> {
             if (isStored) {
                 forget(protocol, extent);
@@ -287,7 +289,7 @@ public final class ExtentAccounting {
         });
     }
 
-    private void forget(final ExtentProtocol protocol, final Extent extent) {
+    private void forget(final ManagerProtocol protocol, final Extent extent) {
         count(extent, -1);
         extentIndex.remove(extent.id());
         listener.accept(extent.id());
@@ -304,8 +306,13 @@ public final class ExtentAccounting {
         final TableChange change = table.write(before, after, origin);
         if (!change.isKnown()) {
             // Spread reports and stop checks must hold for either outcome.
-            extentIndex.addAlternative(
-                    after.id(), after.kind().tier(), after.kind().needed(), chunksOf(after), staleMask(after));
+            SpaceAccess.INSTANCE.addAlternative(
+                    extentIndex,
+                    after.id(),
+                    after.kind().tier(),
+                    after.kind().needed(),
+                    chunksOf(after),
+                    staleMask(after));
         }
         return change.whenKnown(isStored -> {
             if (isStored) {
@@ -319,7 +326,7 @@ public final class ExtentAccounting {
         });
     }
 
-    public void drop(final ExtentProtocol protocol, final Extent extent, final Segment segment) {
+    public void drop(final ManagerProtocol protocol, final Extent extent, final Segment segment) {
         final ExtentKind kind = extent.kind();
         if (!Extents.isVacant(segment)) {
             protocol.removeSegments(version(extent.id()), segment.chunk(), kind.spaceClass(), 1, kind.segmentBytes());

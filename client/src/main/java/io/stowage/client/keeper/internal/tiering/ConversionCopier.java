@@ -23,7 +23,7 @@ import io.stowage.client.keeper.internal.table.TableChange;
 import io.stowage.client.keeper.internal.trust.Fencing;
 import io.stowage.client.keeper.internal.writes.CopyProgress;
 import io.stowage.client.keeper.internal.writes.WriteGate;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.ApplicationCall;
 import java.util.Collections;
 import java.util.List;
@@ -93,7 +93,7 @@ public final class ConversionCopier {
         nowNs = timeNs;
     }
 
-    void begin(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
+    void begin(final ManagerProtocol protocol, final ConversionJob job, final Extent extent) {
         final List<Integer> sources = job.sources(choice.sources(extent), retries.failures(job.extent()));
         switch (permits.request(extent, job.overwrite(sources, disks))) {
             case Verdict.Refusal refusal ->
@@ -128,7 +128,7 @@ public final class ConversionCopier {
         return flush != null && flush.isStored();
     }
 
-    private void holdUp(final ExtentProtocol protocol, final ConversionJob job, final String reason) {
+    private void holdUp(final ManagerProtocol protocol, final ConversionJob job, final String reason) {
         // The slot may be gone after an outage, and a hung chunk would keep it for good.
         if (chunks.isCurrent(protocol)
                 && Collections.disjoint(choice.unusableChunks(job.extent()), job.destinations())) {
@@ -139,7 +139,7 @@ public final class ConversionCopier {
     }
 
     private void startCopy(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final ConversionJob job,
             final Extent extent,
             final List<Integer> sources,
@@ -175,7 +175,7 @@ public final class ConversionCopier {
                 });
     }
 
-    private void store(final ExtentProtocol protocol, final ConversionJob job, final long generation) {
+    private void store(final ManagerProtocol protocol, final ConversionJob job, final long generation) {
         final ConversionPlan plan = job.plan();
         final Extent extent = accounting.extent(job.extent());
         if (extent == null || !jobs.mayBeSaved(plan, extent)) {
@@ -196,7 +196,7 @@ public final class ConversionCopier {
     }
 
     private void save(
-            final ExtentProtocol protocol, final ConversionJob job, final Extent extent, final long generation) {
+            final ManagerProtocol protocol, final ConversionJob job, final Extent extent, final long generation) {
         final Extent converted = new Extent(
                 job.extent(),
                 job.plan().target(),
@@ -213,7 +213,7 @@ public final class ConversionCopier {
         });
     }
 
-    private void onStored(final ExtentProtocol protocol, final ConversionJob job, final boolean isReported) {
+    private void onStored(final ManagerProtocol protocol, final ConversionJob job, final boolean isReported) {
         if (!isReported) {
             // No report covers the old segments yet, so only a full report can release their space. A full tier cannot
             // wait for the periodic one.

@@ -12,7 +12,7 @@ import io.stowage.client.keeper.internal.listing.DiskAccess;
 import io.stowage.client.keeper.internal.listing.Listings;
 import io.stowage.client.keeper.internal.table.TableChange;
 import io.stowage.client.keeper.internal.writes.CopyProgress;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.CommandKind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -129,7 +129,7 @@ final class ConversionJob {
     }
 
     /** Tries to take the slot that the plan needs. {@code readable} are the chunks that it may be charged to. */
-    boolean acquireSlot(final ExtentProtocol protocol, final ConversionSlots slots, final List<Integer> readable) {
+    boolean acquireSlot(final ManagerProtocol protocol, final ConversionSlots slots, final List<Integer> readable) {
         final CommandKind quota = plan.step().quota;
         if (quota == null) {
             return true;
@@ -138,7 +138,7 @@ final class ConversionJob {
         return slot != null;
     }
 
-    void releaseSlot(final ExtentProtocol protocol, final ConversionSlots slots) {
+    void releaseSlot(final ManagerProtocol protocol, final ConversionSlots slots) {
         if (slot != null) {
             slots.release(protocol, slot);
             slot = null;
@@ -162,7 +162,7 @@ final class ConversionJob {
      * maintenance or has restarted. If it serves as a repair, only the sources that it reads count. Returns true only
      * if this call cancelled it.
      */
-    boolean cancelIfObsolete(final ExtentProtocol protocol, final ChunkMap chunks) {
+    boolean cancelIfObsolete(final ManagerProtocol protocol, final ChunkMap chunks) {
         final Attempt running = Objects.requireNonNull(attempt);
         final boolean hasLostSource = running.conversion.sources().stream()
                 .limit(plan.isRepair() ? plan.from().needed() : plan.from().segments())
@@ -248,7 +248,7 @@ final class ConversionJob {
      * the table, which lacks the new segments; a node in maintenance may have been cleared to stop without counting
      * them.
      */
-    boolean areDestinationsValid(final ExtentProtocol protocol, final ChunkMap chunks) {
+    boolean areDestinationsValid(final ManagerProtocol protocol, final ChunkMap chunks) {
         return plan.isInPlace()
                 || (currentIncarnations(chunks).equals(Objects.requireNonNull(attempt).incarnations)
                         && destinations().stream().allMatch(id -> chunks.isAlive(id) && !protocol.isInMaintenance(id)));

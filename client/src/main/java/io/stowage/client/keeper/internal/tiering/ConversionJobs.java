@@ -13,7 +13,7 @@ import io.stowage.client.keeper.internal.table.Policies;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.tiering.ConversionPlan.Lane;
 import io.stowage.client.keeper.internal.writes.WriteGate;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -142,7 +142,7 @@ public final class ConversionJobs {
 
     /** Ends a job without a change, and delays the next. If {@code areSuspect}, later ones avoid its destinations in turn. */
     void fail(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final ConversionJob job,
             final String reason,
             final boolean areSuspect,
@@ -152,17 +152,17 @@ public final class ConversionJobs {
     }
 
     /** Ends a job without a change or a failure. */
-    void giveUp(final ExtentProtocol protocol, final ConversionJob job, final String reason, final long nowNs) {
+    void giveUp(final ManagerProtocol protocol, final ConversionJob job, final String reason, final long nowNs) {
         end(protocol, job, false, reason, nowNs);
     }
 
     /** Ends a job whose result the table has stored. */
-    void finish(final ExtentProtocol protocol, final ConversionJob job, final long nowNs) {
+    void finish(final ManagerProtocol protocol, final ConversionJob job, final long nowNs) {
         end(protocol, job, true, "it is saved", nowNs);
     }
 
     private void end(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final ConversionJob job,
             final boolean isSaved,
             final String reason,

@@ -13,9 +13,9 @@ import io.stowage.client.keeper.internal.cluster.ReportRequests;
 import io.stowage.client.keeper.internal.copy.ChunkChoice;
 import io.stowage.client.keeper.internal.copy.JobLifecycle;
 import io.stowage.client.keeper.internal.table.Policies;
-import io.stowage.client.space.ExtentProtocol;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Reason;
@@ -80,7 +80,7 @@ public final class ConversionReservations {
 
     /** Sends the request. Returns false, and leaves the job WAITING, if it cannot be sent now. */
     boolean request(
-            final ExtentProtocol protocol, final ConversionJob job, final Extent extent, final Purpose purpose) {
+            final ManagerProtocol protocol, final ConversionJob job, final Extent extent, final Purpose purpose) {
         final ConversionPlan plan = job.plan();
         final ExtentPolicy policy = policies.policy(extent);
         Allocations.describe(request, plan.isResize() ? Extents.withSegments(plan.target(), 1) : plan.target(), purpose)

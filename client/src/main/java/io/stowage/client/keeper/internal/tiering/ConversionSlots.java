@@ -1,6 +1,6 @@
 package io.stowage.client.keeper.internal.tiering;
 
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.CommandKind;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ public final class ConversionSlots {
      * null if none is free, and counts the move as waiting in the next {@link #report}.
      */
     @Nullable
-    Slot tryAcquire(final ExtentProtocol protocol, final CommandKind kind, final List<Integer> chunks) {
+    Slot tryAcquire(final ManagerProtocol protocol, final CommandKind kind, final List<Integer> chunks) {
         final List<Integer> eligible =
                 chunks.stream().filter(mayOwnLeases::test).toList();
         final List<Slot> choices = (kind == CommandKind.ELEVATE ? List.of(0) : eligible.isEmpty() ? chunks : eligible)
@@ -60,7 +60,7 @@ public final class ConversionSlots {
         return held.containsKey(new Slot(CommandKind.ELEVATE, 0));
     }
 
-    void release(final ExtentProtocol protocol, final Slot slot) {
+    void release(final ManagerProtocol protocol, final Slot slot) {
         protocol.releaseSlot(slot.kind, slot.chunk);
         held.computeIfPresent(slot, (ignored, count) -> count == 1 ? null : count - 1);
     }
@@ -69,7 +69,7 @@ public final class ConversionSlots {
      * Reports to the server how many moves between tiers have failed to get a slot (a concurrency permit) since the
      * last call, by direction and chunk, and resets those counts. Call it after each waiting move has tried once.
      */
-    void report(final ExtentProtocol protocol) {
+    void report(final ManagerProtocol protocol) {
         reported.keySet().stream()
                 .filter(slot -> !wanted.containsKey(slot))
                 .forEach(slot -> protocol.wantSlots(slot.kind, slot.chunk, 0));

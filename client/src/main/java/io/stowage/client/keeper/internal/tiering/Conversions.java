@@ -12,7 +12,7 @@ import io.stowage.client.keeper.internal.repair.Repairs;
 import io.stowage.client.keeper.internal.tiering.ConversionPlan.Cause;
 import io.stowage.client.keeper.internal.tiering.ConversionPlan.Lane;
 import io.stowage.client.keeper.internal.tiering.ConversionPlan.Step;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.PolicyObstacle;
 import io.stowage.codecs.Purpose;
 import java.util.Comparator;
@@ -136,7 +136,7 @@ public final class Conversions {
     }
 
     /** Advances each job by one step if possible, and reports the demand for slots. Returns the number that progressed. */
-    int advance(final ExtentProtocol protocol, final long timeNs) {
+    int advance(final ManagerProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         jobs.onAdvancing();
         reservations.onAdvance(nowNs);
@@ -150,7 +150,7 @@ public final class Conversions {
             work += step(protocol, job, rebuilds > 0 || repairs.isRebuilding()) ? 1 : 0;
             rebuilds += isRebuilding(job) ? 1 : 0;
         }
-        protocol.repositions().rebuildingInOtherTier(rebuilds);
+        protocol.rebuildingInOtherTier(rebuilds);
         slots.report(protocol);
         return work;
     }
@@ -165,7 +165,7 @@ public final class Conversions {
     }
 
     /** Returns whether the job has changed its state or was cancelled. */
-    private boolean step(final ExtentProtocol protocol, final ConversionJob job, final boolean isRebuilding) {
+    private boolean step(final ManagerProtocol protocol, final ConversionJob job, final boolean isRebuilding) {
         final JobState before = job.state();
         try {
             switch (before) {
@@ -184,7 +184,7 @@ public final class Conversions {
         return job.state() != before;
     }
 
-    private void start(final ExtentProtocol protocol, final ConversionJob job, final boolean isRebuilding) {
+    private void start(final ManagerProtocol protocol, final ConversionJob job, final boolean isRebuilding) {
         final ConversionPlan plan = job.plan();
         final Extent extent = jobs.extentIfPlanValid(job);
         if (extent == null || !retries.admit(job.extent(), plan, nowNs)) {
@@ -200,7 +200,7 @@ public final class Conversions {
         }
     }
 
-    private void reserve(final ExtentProtocol protocol, final ConversionJob job, final Extent extent) {
+    private void reserve(final ManagerProtocol protocol, final ConversionJob job, final Extent extent) {
         final Purpose purpose = job.plan().step().purpose;
         if (purpose == null) {
             job.onReserved(new ConversionJob.Reservation(job.plan().chunks(), 0));
@@ -218,7 +218,7 @@ public final class Conversions {
      * Normally keeps waiting. A move up that the policy requires counts as refused after 10 s in which no other move up
      * held a slot: a full PERFORMANCE tier grants no slots, so the server never gets a request to refuse.
      */
-    private void awaitSlot(final ExtentProtocol protocol, final ConversionJob job) {
+    private void awaitSlot(final ManagerProtocol protocol, final ConversionJob job) {
         final String reason = "the server has not granted a slot for it";
         final boolean lacksQuota =
                 job.plan().cause() == Cause.POLICY && job.plan().step() == Step.ELEVATE && !slots.isElevating();
@@ -230,7 +230,7 @@ public final class Conversions {
         }
     }
 
-    private void begin(final ExtentProtocol protocol, final ConversionJob job) {
+    private void begin(final ManagerProtocol protocol, final ConversionJob job) {
         final Extent extent = jobs.extentIfPlanValid(job);
         if (extent == null || !job.destinations().stream().allMatch(chunks::containsOrRefresh)) {
             jobs.giveUp(protocol, job, PLAN_CHANGED, nowNs);
@@ -244,7 +244,7 @@ public final class Conversions {
         }
     }
 
-    private boolean supervise(final ExtentProtocol protocol, final ConversionJob job) {
+    private boolean supervise(final ManagerProtocol protocol, final ConversionJob job) {
         if (job.isAbandoned()) {
             job.releaseSlot(protocol, slots);
         }

@@ -9,7 +9,7 @@ import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.keeper.internal.calls.CallDispatcher;
 import io.stowage.client.keeper.internal.listing.DiskAccess;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.PolicyObstacle;
 import java.util.EnumSet;
 import java.util.Set;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts, for health findings, the extents whose policies cannot be applied. A feature level that is too low and the
- * lack of {@link TieredDisks} also go to the error handler, once each, because an older server shows no finding.
+ * lack of {@link TieredDisks} also go to the error handler, once each, because the server shows no finding at a low level.
  */
 @SuppressWarnings("doclint:missing")
 public final class PolicyObstacles {
@@ -32,7 +32,7 @@ public final class PolicyObstacles {
     private final LongHashSet needRedundancy = new LongHashSet();
     private final LongHashSet needLowerRule = new LongHashSet();
     private final Set<PolicyObstacle> warned = EnumSet.noneOf(PolicyObstacle.class);
-    private @Nullable ExtentProtocol session;
+    private @Nullable ManagerProtocol session;
 
     public PolicyObstacles(
             final DiskAccess disks,
@@ -45,12 +45,12 @@ public final class PolicyObstacles {
         this.retries = retries;
     }
 
-    public void attach(final ExtentProtocol protocol) {
+    public void attach(final ManagerProtocol protocol) {
         session = protocol;
     }
 
     private boolean isLevelTooLow() {
-        return session != null && !session.chunkListing().hasFailureDomains();
+        return session != null && !session.hasFailureDomains();
     }
 
     /**
@@ -148,7 +148,7 @@ public final class PolicyObstacles {
      * Sets in the heartbeat the first reason, in enum order, why extent policies cannot be applied, and the number of
      * extents affected; {@code NONE} if there is none.
      */
-    public void report(final ExtentProtocol protocol) {
+    public void report(final ManagerProtocol protocol) {
         for (final PolicyObstacle obstacle : PolicyObstacle.values()) {
             final int extents = switch (obstacle) {
                 case FEATURE_LEVEL -> isLevelTooLow() ? needFeatureLevel.size() : 0;

@@ -8,6 +8,7 @@ import io.stowage.client.keeper.internal.calls.TableUnavailableException;
 import io.stowage.client.keeper.internal.cluster.ChunkMap;
 import io.stowage.client.keeper.internal.table.ExtentAccounting;
 import io.stowage.client.keeper.internal.table.TableAccess;
+import io.stowage.client.space.internal.SpaceAccess;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import org.agrona.collections.LongArrayList;
@@ -78,7 +79,7 @@ public final class PolicyScan {
             read(id, nowNs);
         }
         if (slice.isEmpty() && hasPolicies && (cursor != 0 || begin(nowNs))) {
-            cursor = accounting.index().slice(cursor, REVIEWS_PER_POLL, slice);
+            cursor = SpaceAccess.INSTANCE.slice(accounting.index(), cursor, REVIEWS_PER_POLL, slice);
         }
         for (int i = 0; i < REVIEWS_PER_POLL && !slice.isEmpty(); i++, work++) {
             read(slice.removeAt(slice.size() - 1), nowNs);

@@ -17,7 +17,7 @@ import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.table.TableChange;
 import io.stowage.client.keeper.internal.tiering.ConversionPlan.Step;
 import io.stowage.client.keeper.internal.writes.WriteGate;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 
 /**
  * Takes a {@link ConversionJob} that changes a replica count from RESERVED to its end. It adds or drops one replica in the
@@ -65,7 +65,7 @@ public final class ReplicaCounts {
         this.table = table;
     }
 
-    void begin(final ExtentProtocol protocol, final ConversionJob job, final Extent extent, final long nowNs) {
+    void begin(final ManagerProtocol protocol, final ConversionJob job, final Extent extent, final long nowNs) {
         if (table.isUnresponsive() || table.hasOpenChange(extent.id())) {
             job.onHeldUp(TableUnavailableException.BUSY);
             return;
@@ -86,7 +86,7 @@ public final class ReplicaCounts {
         }
     }
 
-    private void add(final ExtentProtocol protocol, final ConversionJob job, final Extent extent, final long nowNs) {
+    private void add(final ManagerProtocol protocol, final ConversionJob job, final Extent extent, final long nowNs) {
         job.onSaving();
         accounting
                 .addReplica(extent, job.destinations().getFirst(), job.version())
@@ -95,7 +95,7 @@ public final class ReplicaCounts {
     }
 
     /** Returns false during a write, and if a node may have been cleared to stop on the basis of a replica that would go. */
-    private boolean isQuiet(final ExtentProtocol protocol, final Extent extent) {
+    private boolean isQuiet(final ManagerProtocol protocol, final Extent extent) {
         return chunks.isCurrent(protocol)
                 && !writes.isWriting(extent.id())
                 && extent.currentChunks().stream().noneMatch(protocol::isInMaintenance);
@@ -103,7 +103,7 @@ public final class ReplicaCounts {
 
     /** Removes the surplus replica from the table, releases its space and queues it for deletion. */
     private void drop(
-            final ExtentProtocol protocol,
+            final ManagerProtocol protocol,
             final ConversionJob job,
             final Extent extent,
             final int chunk,
@@ -124,7 +124,8 @@ public final class ReplicaCounts {
         repairs.review(extent.id(), nowNs);
     }
 
-    private void end(final ExtentProtocol protocol, final ConversionJob job, final boolean isStored, final long nowNs) {
+    private void end(
+            final ManagerProtocol protocol, final ConversionJob job, final boolean isStored, final long nowNs) {
         if (isStored) {
             jobs.finish(protocol, job, nowNs);
         } else {

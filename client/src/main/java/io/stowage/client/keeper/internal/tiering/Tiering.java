@@ -11,7 +11,7 @@ import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.tiering.ConversionPlan.Cause;
 import io.stowage.client.keeper.internal.tiering.ConversionPlan.Lane;
 import io.stowage.client.keeper.internal.tiering.ConversionPlan.Step;
-import io.stowage.client.space.ExtentProtocol;
+import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.DrainMode;
 import io.stowage.codecs.Tier;
 import java.util.LinkedHashMap;
@@ -142,7 +142,7 @@ public final class Tiering implements ConversionListener {
         }
     }
 
-    public int poll(final ExtentProtocol protocol, final long timeNs) {
+    public int poll(final ManagerProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         planner.onTime(nowNs);
         if (pools.isEmpty() || (!conversions.needsAdvance() && Math.abs(nowNs - roundAtNs) < TICK_NS)) {

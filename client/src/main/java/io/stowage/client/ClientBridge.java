@@ -1,0 +1,23 @@
+package io.stowage.client;
+
+import io.stowage.client.internal.access.ClientAccess;
+import io.stowage.client.internal.session.OpenSession;
+import io.stowage.client.internal.session.SessionResources;
+
+/** The bridge into this package. {@link ClientAccess} loads it by name. */
+final class ClientBridge implements ClientAccess {
+    @Override
+    public SessionResources resourcesOf(final SessionContext context) {
+        return context.resources();
+    }
+
+    @Override
+    public StowageClient newClient(final OpenSession session) {
+        return new StowageClient(session);
+    }
+
+    @Override
+    public void storesIdentity(final ChunkClient client, final boolean isStored) {
+        client.storesIdentity(isStored);
+    }
+}

@@ -1,0 +1,19 @@
+package io.stowage.client.chunk;
+
+import io.stowage.client.chunk.internal.ChunkAccess;
+import io.stowage.client.chunk.internal.ChunkProtocol;
+import io.stowage.client.frame.CommandIdentity;
+import org.jspecify.annotations.Nullable;
+
+/** The bridge into this package. {@link ChunkAccess} loads it by name. */
+final class ChunkBridge implements ChunkAccess {
+    @Override
+    public ChunkProtocol newProtocol(
+            final ChunkSettings settings,
+            final ChunkRegistration registration,
+            final CommandIdentity identity,
+            final @Nullable ChunkProbe probe,
+            final ChunkListener listener) {
+        return new ChunkStateMachine(settings, registration, identity, probe, listener);
+    }
+}
