@@ -12,7 +12,8 @@ import tools.jackson.databind.JsonNode;
 record QueryResults(List<String> queries, List<JsonNode> replies) {
     /**
      * The fields that depend on the run instead of the stored state, and are not compared: time and log position
-     * advance, members use whichever ports are free, and the feature level follows the build unless it is held.
+     * advance, members use whichever ports are free, and the feature level follows the build unless it is held. What
+     * limits a rebuild is only observed, and is not stored.
      */
     private static final Set<String> IGNORED_FIELDS = Set.of(
             "position",
@@ -31,7 +32,13 @@ record QueryResults(List<String> queries, List<JsonNode> replies) {
             "lostAt",
             "level",
             "newestLevel",
-            "levelHeldBy");
+            "levelHeldBy",
+            "rebuildLimit",
+            "rebuildRemedy",
+            "limitingNode",
+            "copyLimit",
+            "idleSlotsMs",
+            "rebuildsPerHour");
 
     static QueryResults of(final String queries, final String replies) {
         final List<String> queryLines = queries.lines().toList();

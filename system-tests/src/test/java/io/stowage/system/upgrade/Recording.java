@@ -76,6 +76,11 @@ record Recording(Path version, String name) {
         return Cli.parse(read(directory().resolve("settings.json")));
     }
 
+    /** Returns the file with the released version's output of {@code export}. */
+    Path export() {
+        return directory().resolve("export.jsonl");
+    }
+
     private Path directory() {
         return version.resolve(name);
     }

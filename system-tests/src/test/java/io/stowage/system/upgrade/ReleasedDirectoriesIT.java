@@ -60,6 +60,8 @@ class ReleasedDirectoriesIT {
 
     private static final String RESERVATIONS_QUERY = "{\"command\":\"reservations\",\"em\":5}";
 
+    private static final String CHUNKS_QUERY = "{\"command\":\"chunks\"}";
+
     private static final boolean IS_LONG = Boolean.getBoolean("tests.long");
 
     @TempDir
@@ -79,6 +81,10 @@ class ReleasedDirectoriesIT {
         return withModes("backup");
     }
 
+    private static List<Arguments> tlsBackups() {
+        return withModes("tls-backup");
+    }
+
     private static List<Arguments> withModes(final String... names) {
         return Stream.of(names)
                 .flatMap(name -> versionsToStart(name).stream())
@@ -88,10 +94,10 @@ class ReleasedDirectoriesIT {
                 .toList();
     }
 
-    /** Clusters are slow to start, so only the long run has those between the first and the last release. */
+    /** Servers are slow to start, so only the long run has those between the first and the last release. */
     private static List<Recording> versionsToStart(final String name) {
         final List<Recording> all = Recording.ofAllVersions(name);
-        return IS_LONG || name.equals("killed") ? all : List.of(all.getFirst(), all.getLast());
+        return IS_LONG ? all : List.of(all.getFirst(), all.getLast());
     }
 
     @ParameterizedTest(name = "{0}, upgrade.level {1}")
@@ -146,6 +152,30 @@ class ReleasedDirectoriesIT {
         try (Servers servers = new Servers(scratch, mode)) {
             assertThat(backup.results().differencesIn(servers.query(backup.queries()), Correction.of(backup, mode)))
                     .isEmpty();
+            servers.run(FURTHER_COMMANDS);
+        }
+    }
+
+    /** Restores the backup of a cluster as a single server. The recording has neither secrets nor certificates. */
+    @ParameterizedTest(name = "{0}, upgrade.level {1}")
+    @MethodSource("tlsBackups")
+    void shouldRestoreAReleasedBackupOverTls(final Recording backup, final UpgradeLevelMode mode) throws IOException {
+        final Path files = Files.createDirectory(scratch.resolve("backup"));
+        final Path server = scratch.resolve("server");
+        backup.unpack(files);
+
+        Cli.run("cluster", "restore", "--from=" + files, "--dir=" + server, "-D", mode.setting())
+                .text();
+
+        try (Servers servers = new Servers(server, mode)) {
+            final QueryResults found = servers.query(backup.queries());
+            // A single server has no members, and a restore raises the safety version.
+            assertThat(backup.results().differencesIn(found, Correction.of(backup, mode)))
+                    .allMatch(each -> each.contains("memberList") || each.startsWith(CHUNKS_QUERY + " safetyVersion"));
+            assertThat(safetyVersion(found)).isGreaterThan(safetyVersion(backup.results()));
+            if (servers.level() >= FeatureLevel.V0_5) {
+                servers.run(NO_WAIT);
+            }
             servers.run(FURTHER_COMMANDS);
         }
     }
@@ -213,6 +243,10 @@ class ReleasedDirectoriesIT {
 
         // then
         assertThat(Cli.parse(Cli.run(query).out())).isEqualTo(replayedFromStart).isNotEmpty();
+    }
+
+    private static long safetyVersion(final QueryResults results) {
+        return results.replyTo(CHUNKS_QUERY).get("safetyVersion").longValue();
     }
 
     private static Path onlySnapshot(final Path directory) throws IOException {

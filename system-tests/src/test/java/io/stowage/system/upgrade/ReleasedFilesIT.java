@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** Tests that this build accepts the configuration file and the agent's state file of each released version. */
+/** Tests that this build accepts the configuration file, the agent's state file and the export of each released version. */
 @Timeout(600)
 @Tag("slow")
 class ReleasedFilesIT {
@@ -42,6 +43,27 @@ class ReleasedFilesIT {
 
     private static List<Recording> recordings() {
         return Recording.ofAllVersions("stopped");
+    }
+
+    /** Version 0.1 has no export. */
+    private static List<Recording> exports() {
+        return recordings().subList(1, recordings().size());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("exports")
+    void shouldImportEveryLineOfAReleasedExport(final Recording recording) throws IOException {
+        final String directory = scratch.toString();
+
+        Cli.run(Program.current()
+                        .small("limits.pools=8")
+                        .arguments("import", recording.export().toString(), "--dir", directory))
+                .text();
+
+        assertThat(Cli.run("export", directory).text().lines().map(Cli::parse))
+                .containsExactlyInAnyOrderElementsOf(Files.readAllLines(recording.export()).stream()
+                        .map(Cli::parse)
+                        .toList());
     }
 
     @ParameterizedTest(name = "{0}")

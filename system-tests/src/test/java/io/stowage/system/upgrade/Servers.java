@@ -21,19 +21,24 @@ import tools.jackson.databind.JsonNode;
 final class Servers implements AutoCloseable {
     private static final long MORE_THAN_A_TICK_MS = 1_900;
 
+    /** The step after level 8 first waits two session timeouts for old clients. Only the long run has time for that. */
+    private static final int RAISED_LEVEL = Boolean.getBoolean("tests.long") ? FeatureLevel.NEWEST : FeatureLevel.V0_8;
+
     private final List<Path> directories;
     private final List<ServerProcess> processes;
     private final String address;
 
     /**
-     * Starts the server or members whose data is below {@code root}, and with {@code AUTO} waits for the newest feature
-     * level. Members get free ports instead of the recorded ones, which neither the log nor snapshots contain.
+     * Starts the server or members whose data is below {@code root}, and with {@code AUTO} waits for the feature level to
+     * rise. Members get free ports instead of the recorded ones, which neither the log nor snapshots contain.
      */
     Servers(final Path root, final UpgradeLevelMode mode) {
         directories = directories(root);
         if (directories.size() == 1) {
             address = "ipc";
-            processes = List.of(ServerProcess.serve(Program.current().with(mode.setting()), root));
+            // A restored configuration may name certificates, which no recording has because they expire.
+            final Program program = Program.current().with(mode.setting(), "tls.endpoint=");
+            processes = List.of(ServerProcess.serve(program, root, 0));
         } else {
             final ClusterSpec cluster = new ClusterSpec(MEMBERS);
             cluster.with(
@@ -44,7 +49,7 @@ final class Servers implements AutoCloseable {
         }
         processes.forEach(process -> process.await(" cluster "));
         if (mode == UpgradeLevelMode.AUTO) {
-            awaitNewestLevel();
+            awaitRaisedLevel();
         }
     }
 
@@ -65,12 +70,11 @@ final class Servers implements AutoCloseable {
     }
 
     /**
-     * Waits for the newest feature level, and then for one more tick, which updates the pool modes. Members raise the
+     * Waits for the feature level to rise, and then for one more tick, which updates the pool modes. Members raise the
      * level only once all agree, which may be long after they start serving.
      */
-    private void awaitNewestLevel() {
-        final long raisedMs =
-                awaitStatus("level", FeatureLevel.NEWEST).get("time").longValue();
+    private void awaitRaisedLevel() {
+        final long raisedMs = awaitStatus("level", RAISED_LEVEL).get("time").longValue();
         // A standalone server raises the level during startup, possibly seconds before its tick timer starts.
         final long servingMs = awaitStatus("time", raisedMs + 1).get("time").longValue();
         awaitStatus("time", servingMs + MORE_THAN_A_TICK_MS);
