@@ -1,6 +1,7 @@
 package io.stowage.examples.blockstore;
 
 import io.stowage.client.SessionContext;
+import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.SegmentReply;
@@ -17,6 +18,7 @@ import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.server.standalone.StandaloneServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -47,6 +49,11 @@ final class LocalStore implements AutoCloseable {
      * chunk N on node N.
      */
     LocalStore(final Path directory, final int disks, final String size) throws IOException {
+        this(directory, disks, size, "");
+    }
+
+    /** Also gives each disk a fast tier, unless {@code fastSize} is empty. */
+    LocalStore(final Path directory, final int disks, final String size, final String fastSize) throws IOException {
         this.directory = directory;
         final Secrets secrets = Secrets.generate(new SecureRandom());
         SecretsFile.write(secretsFile(Role.CHUNK), secrets.only(Role.CHUNK));
@@ -54,14 +61,14 @@ final class LocalStore implements AutoCloseable {
         server = SmallServer.launch(directory.resolve("server"), secrets);
         for (int n = 1; n <= disks; n++) {
             final StorageDaemon daemon = new StorageDaemon(
-                    "",
+                    fastSize,
                     "datagram:localhost:" + server.datagramPort(),
                     secretsFile(Role.CHUNK).toString(),
                     disk(n).toString(),
                     size,
                     "node" + n,
                     "127.0.0." + n,
-                    String.valueOf(port));
+                    String.valueOf(portOf(disk(n))));
             daemons.add(daemon);
             daemonLoops.add(threads.submit(() -> {
                 daemon.keepAlive();
@@ -69,6 +76,12 @@ final class LocalStore implements AutoCloseable {
             }));
         }
         volumes = connect();
+    }
+
+    /** An existing disk keeps its port. At another, it would be refused until its old session had timed out. */
+    private int portOf(final Path disk) throws IOException {
+        final ChunkIdentity identity = Files.exists(disk) ? ChunkIdentity.read(disk) : null;
+        return identity == null ? port : identity.port();
     }
 
     Volumes volumes() {
