@@ -1,32 +1,20 @@
 package io.stowage.bench;
 
-import io.stowage.bench.load.Demand;
-import io.stowage.bench.load.DurableBenchmark;
-import io.stowage.bench.load.DurableReport;
 import io.stowage.bench.load.LoadBenchmark;
 import io.stowage.bench.load.LoadOptions;
 import io.stowage.bench.load.TransportBenchmark;
 import io.stowage.bench.output.Report;
-import io.stowage.bench.placement.chart.DurableChart;
-import io.stowage.bench.placement.peer.PeerBuild;
 import io.stowage.server.config.IdleStrategyKind;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * {@code bench load}: compares a journaling server with an echo server that only replies. With options, it compares
- * transports or other systems instead.
- */
+/** {@code bench load}: compares a journaling server with an echo server that only replies, or compares transports. */
 @Command(name = "load", description = "Compare a journaling server over Aeron IPC with an echo of the same bytes.")
 final class LoadCommand extends BenchmarkCommand<Report> {
     private static final int SECONDS = 30;
-    private static final int PEERS_SECONDS = 45;
-    private static final List<Demand> DEMANDS =
-            List.of(new Demand(1, 1), new Demand(8, 1), new Demand(1, 64), new Demand(8, 64));
     private static final int WINDOW = 256;
     private static final int RATE = 50_000;
     private static final int CHUNKS = 1_000;
@@ -44,20 +32,7 @@ final class LoadCommand extends BenchmarkCommand<Report> {
                     "Compare transports instead: Aeron IPC, Aeron UDP and TLS, with 1 and 64 extents per request.")
     private boolean transports;
 
-    @Option(names = "--door", hidden = true)
-    private boolean formerTransports;
-
-    @Option(
-            names = "--peers",
-            description =
-                    "Compare with the HDFS NameNode and Ozone's SCM instead: durable placements per second, for 1 and 8"
-                            + " clients, with 1 and 64 extents per request.")
-    private boolean peers;
-
-    @Option(names = "--charts", paramLabel = "DIR", description = "With --peers: write an SVG chart here.")
-    private @Nullable Path charts;
-
-    @Option(names = "--seconds", description = "Time of all measurements together (default: 30; with --peers 45).")
+    @Option(names = "--seconds", description = "Time of all measurements together (default: 30).")
     private @Nullable Integer seconds;
 
     @Option(names = "--chunks", description = "Size of the fleet (default: 1000).")
@@ -80,7 +55,7 @@ final class LoadCommand extends BenchmarkCommand<Report> {
             names = "--idle",
             description =
                     "Idle strategy of both threads: backoff, yield, spin, none (default: spin; yield with --quick; backoff"
-                            + " with --transports or --peers). With yield, round trips are multiples of that system call's duration.")
+                            + " with --transports). With yield, round trips are multiples of that system call's duration.")
     private @Nullable String idle;
 
     @Option(
@@ -95,13 +70,6 @@ final class LoadCommand extends BenchmarkCommand<Report> {
 
     @Override
     Report measure(final PrintStream progress) {
-        transports |= formerTransports;
-        if (peers) {
-            return compareWithPeers(progress);
-        }
-        if (charts != null) {
-            throw new IllegalArgumentException("--charts requires --peers; use --histograms to save latencies");
-        }
         if (!transports) {
             return LoadBenchmark.run(options(), progress);
         }
@@ -112,31 +80,12 @@ final class LoadCommand extends BenchmarkCommand<Report> {
         return TransportBenchmark.run(options(), progress);
     }
 
-    private DurableReport compareWithPeers(final PrintStream progress) {
-        if (transports || rate != null || window != null || garbageCommands != null || histograms != null) {
-            throw new IllegalArgumentException(
-                    "--transports, --rate, --window, --garbage-commands and --histograms cannot be used with --peers");
-        }
-        final LoadOptions options = options();
-        return DurableBenchmark.run(
-                new DurableBenchmark.Options(DEMANDS, options.seconds(), options.chunks(), options.idle(), directory),
-                () -> PeerBuild.classPath(progress),
-                progress);
-    }
-
-    @Override
-    void afterPrinting(final Report report) {
-        if (charts != null && report instanceof DurableReport durable) {
-            DurableChart.write(durable, charts);
-        }
-    }
-
     private LoadOptions options() {
-        final int secondsDefault = quick ? QUICK_SECONDS : peers ? PEERS_SECONDS : SECONDS;
+        final int secondsDefault = quick ? QUICK_SECONDS : SECONDS;
         final int chunksDefault = quick ? QUICK_CHUNKS : CHUNKS;
         final long garbageDefault = quick ? QUICK_GARBAGE_COMMANDS : GARBAGE_COMMANDS;
         final IdleStrategyKind idleDefault =
-                transports || peers ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
+                transports ? IdleStrategyKind.BACKOFF : quick ? IdleStrategyKind.YIELD : IdleStrategyKind.SPIN;
         return new LoadOptions(
                 seconds == null ? secondsDefault : seconds,
                 chunks == null ? chunksDefault : chunks,

@@ -69,10 +69,8 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
     @Option(names = "--charts", paramLabel = "DIR", description = "Write an SVG chart of the latency curve here.")
     private @Nullable Path charts;
 
-    @Option(
-            names = {"--freezes", "--rounds"},
-            description = "Leaders to freeze, kill or hand over in each such row (default: 3).")
-    private @Nullable Integer freezes;
+    @Option(names = "--rounds", description = "Leaders to freeze, kill or hand over in each such row (default: 3).")
+    private @Nullable Integer rounds;
 
     @Option(
             names = "-D",
@@ -94,7 +92,7 @@ final class PeersCommand extends BenchmarkCommand<PeersReport> {
                 !withoutEtcd,
                 Objects.requireNonNullElse(warmUpSeconds, quick ? 0 : 24),
                 Objects.requireNonNullElse(seconds, quick ? 1 : 8),
-                Objects.requireNonNullElse(freezes, quick ? 1 : 3),
+                Objects.requireNonNullElse(rounds, quick ? 1 : 3),
                 settings,
                 memberOptions,
                 launcher,

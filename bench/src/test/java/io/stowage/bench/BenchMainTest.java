@@ -16,7 +16,7 @@ class BenchMainTest {
         assertThat(program.status()).isEqualTo(2);
         assertThat(program.err())
                 .isEqualToIgnoringNewLines(
-                        "stowage: name a benchmark: peers, micro, load, keeper, space, endurance, placement, recover, rebalance, may-stop, table-rebuild, network, journal, replay, memory, snapshot, agent, fleet, cluster, failover, latency, commands (try 'stowage bench --help')");
+                        "stowage: name a benchmark: peers, micro, load, keeper, endurance, placement, recover, rebalance, may-stop, table-rebuild, journal, replay, agent, fleet, failover, latency, commands (try 'stowage bench --help')");
     }
 
     @Test
@@ -73,17 +73,8 @@ class BenchMainTest {
     }
 
     @Test
-    void shouldRefuseTurnsLongerThanTheLimit() {
-        final Program program = Program.run("bench", "cluster", "--seconds", "60", "--rounds", "5");
-
-        assertThat(program.status()).isEqualTo(1);
-        assertThat(program.err())
-                .isEqualToIgnoringNewLines("stowage: a turn lasts 1 s at most: 60 seconds need 15 rounds, not 5");
-    }
-
-    @Test
     void shouldRefuseAClusterThatHasNoMajority() {
-        final Program program = Program.run("bench", "cluster", "--members", "2");
+        final Program program = Program.run("bench", "failover", "--members", "2");
 
         assertThat(program.status()).isEqualTo(1);
         assertThat(program.err()).isEqualToIgnoringNewLines("stowage: a cluster has 3 or 5 members, not 2");

@@ -117,15 +117,8 @@ class LoadSmokeTest {
     }
 
     @Test
-    void shouldRefuseOptionsThatThePeersWouldIgnoreOrNeed() {
-        assertThat(Program.run("bench", "load", "--peers", "--window", "8").err())
-                .contains("cannot be used with --peers");
-        assertThat(Program.run("bench", "load", "--charts", "here").err()).contains("--charts requires --peers");
-    }
-
-    @Test
-    void shouldRefuseInapplicableOptionsWithTheTransportsAlias() {
-        final Program program = Program.run("bench", "load", "--door", "--rate", "10");
+    void shouldRefuseInapplicableOptionsWithTransports() {
+        final Program program = Program.run("bench", "load", "--transports", "--rate", "10");
 
         assertThat(program.status()).isOne();
         assertThat(program.err()).contains("cannot be used with --transports");

@@ -38,7 +38,13 @@ class MicroSmokeTest {
                         "FrameCopyBenchmark.encodeAndDecode",
                         "ReserveBenchmark.reserve",
                         "ReserveBenchmark.reserveAndFree",
-                        "ReserveBenchmark.reserveAndFreeBatch");
+                        "ReserveBenchmark.reserveAndFreeBatch",
+                        "SpaceBenchmark.delta",
+                        "SpaceBenchmark.freeRx",
+                        "SpaceBenchmark.report",
+                        "SpaceBenchmark.reserveRx",
+                        "SpaceBenchmark.reserveThin",
+                        "SpaceBenchmark.updateProvision");
         assertThat(program.json().get("garbageFree").asBoolean()).isTrue();
         assertThat(program.status()).isZero();
     }

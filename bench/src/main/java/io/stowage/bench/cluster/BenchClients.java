@@ -74,12 +74,9 @@ public final class BenchClients implements AutoCloseable {
         }
     }
 
-    /**
-     * Connects as extent manager {@code id}, reports one thick and one thin usage entry for each chunk id in
-     * {@code chunks}, and returns the number of entries accepted.
-     */
-    long report(final BenchedCluster cluster, final int id, final int[] chunks) {
-        return ReportingManagers.report(session(cluster, Role.EXTENT_MANAGER, id), chunks, idle.create());
+    /** Connects as extent manager {@code id}, and reports thick and thin usage on each of the chunks. */
+    void report(final BenchedCluster cluster, final int id, final int[] chunks) {
+        ReportingManagers.report(session(cluster, Role.EXTENT_MANAGER, id), chunks, idle.create());
     }
 
     /** Opens an SDK session with a Stowage cluster. */

@@ -7,9 +7,7 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.ForkArguments;
 import io.stowage.bench.harness.Ports;
-import io.stowage.bench.harness.Processes;
 import io.stowage.bench.harness.ServerProcess;
-import io.stowage.bench.load.EchoReplies;
 import io.stowage.engine.state.Limits;
 import io.stowage.server.driver.MediaContext;
 import java.io.OutputStream;
@@ -43,10 +41,8 @@ public final class BenchedCluster implements AutoCloseable {
     private final Limits limits;
     private final MemberTimeouts times;
     private final String members;
-    private final String reserved;
-    private final String freed;
+    private final String reply;
     private final List<ServerProcess> processes = new ArrayList<>();
-    private boolean isPaused;
 
     /**
      * Starts one process per member, without waiting until they are ready.
@@ -54,7 +50,7 @@ public final class BenchedCluster implements AutoCloseable {
      * @param directory the parent of the members' directories; created if needed.
      * @param limits the sizes of the engine's tables.
      * @param times the members' timeouts.
-     * @param replies the canned replies of the baseline echo service; may be null for Stowage.
+     * @param reply the canned reply of the baseline echo service; null for Stowage.
      */
     public BenchedCluster(
             final MemberKind kind,
@@ -62,14 +58,13 @@ public final class BenchedCluster implements AutoCloseable {
             final ClusterOptions options,
             final Limits limits,
             final MemberTimeouts times,
-            final @Nullable EchoReplies replies) {
+            final @Nullable DirectBuffer reply) {
         this.kind = kind;
         this.directory = directory;
         this.options = options;
         this.limits = limits;
         this.times = times;
-        reserved = replies == null ? "" : MemberSettings.hex(replies.reserved());
-        freed = replies == null ? "" : MemberSettings.hex(replies.freed());
+        this.reply = reply == null ? "" : MemberSettings.hex(reply);
         members = Ports.members(options.members());
         for (int member = 0; member < options.members(); member++) {
             processes.add(start(member));
@@ -102,18 +97,6 @@ public final class BenchedCluster implements AutoCloseable {
     /** Returns each member's value of an Aeron counter. */
     public LongStream counters(final int typeId) {
         return directories().stream().mapToLong(home -> counter(home, typeId));
-    }
-
-    /** Suspends all members with SIGSTOP. */
-    void pause() {
-        signal("STOP");
-        isPaused = true;
-    }
-
-    /** Resumes all members with SIGCONT. */
-    void resume() {
-        signal("CONT");
-        isPaused = false;
     }
 
     /** Kills a member with SIGKILL, and waits for its exit. */
@@ -159,9 +142,6 @@ public final class BenchedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        if (isPaused) {
-            resume();
-        }
         CloseHelper.closeAll(processes);
         processes.clear();
     }
@@ -190,19 +170,8 @@ public final class BenchedCluster implements AutoCloseable {
 
     private ServerProcess start(final int member) {
         final Path home = home(member);
-        final MemberSettings settings = new MemberSettings(
-                kind,
-                member,
-                members,
-                home.toString(),
-                CLUSTER,
-                limits,
-                options.sync(),
-                options.journal(),
-                options.idle(),
-                times,
-                reserved,
-                freed);
+        final MemberSettings settings =
+                new MemberSettings(kind, member, members, home.toString(), CLUSTER, limits, times, reply);
         final List<String> jvmOptions = new ArrayList<>(ForkArguments.compiler());
         jvmOptions.addAll(List.of("-Xms256m", "-Xmx256m"));
         jvmOptions.addAll(options.memberOptions());
@@ -211,10 +180,5 @@ public final class BenchedCluster implements AutoCloseable {
 
     private Path home(final int member) {
         return directory.resolve("member-" + member);
-    }
-
-    private void signal(final String name) {
-        requireRunning();
-        processes.forEach(process -> Processes.signal(name, process.pid()));
     }
 }

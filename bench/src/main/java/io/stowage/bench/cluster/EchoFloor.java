@@ -7,7 +7,6 @@ import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Frames;
 import io.stowage.bench.fleet.Grants;
-import io.stowage.bench.load.EchoReplies;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
@@ -34,21 +33,15 @@ public final class EchoFloor implements AutoCloseable {
     /** The echo has no tables, but its settings need a size for them. */
     private static final FleetShape SHAPE = new FleetShape(100);
 
-    private static final ClusterOptions OPTIONS = ClusterOptions.durable(MEMBERS, SHAPE.chunks(), List.of());
+    private static final ClusterOptions OPTIONS = new ClusterOptions(MEMBERS, List.of());
 
-    private final BenchClients clients = new BenchClients(OPTIONS.idle(), MemberTimeouts.DEFAULT.livenessNs());
+    private final BenchClients clients = new BenchClients(MemberSettings.IDLE, MemberTimeouts.DEFAULT.livenessNs());
     private final BenchedCluster cluster;
 
     /** Starts the members, without waiting for them. */
     public EchoFloor(final Path directory) {
-        final DirectBuffer reply = reply();
         cluster = new BenchedCluster(
-                MemberKind.ECHO,
-                directory,
-                OPTIONS,
-                SHAPE.limits(),
-                MemberTimeouts.DEFAULT,
-                new EchoReplies(reply, reply));
+                MemberKind.ECHO, directory, OPTIONS, SHAPE.limits(), MemberTimeouts.DEFAULT, reply());
     }
 
     /** Waits until the members have started. */

@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The baseline for a cluster: a stateless service that answers each request with a recorded Stowage reply and the
+ * The baseline for a cluster: a stateless service that answers each request with a canned Stowage reply and the
  * request's correlation id. Runs on the service container's thread.
  */
 final class EchoService implements ClusteredService {

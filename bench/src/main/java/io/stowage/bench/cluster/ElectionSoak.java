@@ -99,7 +99,7 @@ final class ElectionSoak {
             final Traffic traffic = new Traffic(
                     link,
                     BenchClients.frames(Role.EXTENT_MANAGER, BenchFleet.MEASURED_EM),
-                    options.cluster().idle().create(),
+                    MemberSettings.IDLE.create(),
                     () -> requireTerm(term));
             while (!isTimeUp()) {
                 final Sample sample = load.run(traffic, SLICE_NS);

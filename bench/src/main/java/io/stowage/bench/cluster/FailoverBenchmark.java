@@ -1,5 +1,6 @@
 package io.stowage.bench.cluster;
 
+import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.output.Machine;
@@ -22,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 public final class FailoverBenchmark {
     private static final MemberTimeouts TIMES = MemberTimeouts.DEFAULT;
     private static final int CHUNKS = 1_000;
+    private static final int SOAK_MANAGERS = 64;
 
     private final FailoverOptions options;
     private final ClusterOptions members;
     private final Path directory;
     private final PrintStream progress;
     private final List<Runnable> cleanUps = new CopyOnWriteArrayList<>();
-    private final List<ClusterReport.Outage> outages = new ArrayList<>();
+    private final List<Outage> outages = new ArrayList<>();
     private @Nullable String etcdVersion;
 
     private FailoverBenchmark(final FailoverOptions options, final PrintStream progress) {
@@ -52,7 +54,7 @@ public final class FailoverBenchmark {
     private FailoverReport measure() {
         final Machine machine = Machine.now();
         FailoverReport.Soak soak = null;
-        try (BenchClients clients = new BenchClients(members.idle(), TIMES.livenessNs())) {
+        try (BenchClients clients = new BenchClients(MemberSettings.IDLE, TIMES.livenessNs())) {
             if (options.kills() + options.handOvers() > 0) {
                 try (BenchedCluster cluster = start("failover", new FleetShape(CHUNKS).limits())) {
                     kill(cluster, clients);
@@ -60,14 +62,23 @@ public final class FailoverBenchmark {
                 }
             }
             if (options.soakSeconds() > 0) {
-                final Limits limits = new FleetShape(options.chunks()).limits(members.extentManagers());
+                final Limits limits = new FleetShape(options.chunks()).limits(SOAK_MANAGERS);
                 try (BenchedCluster cluster = start("soak", limits)) {
-                    SnapshotStalls.fill(cluster, clients, members, progress);
+                    fill(cluster, clients);
                     soak = new ElectionSoak(cluster, clients, options, progress).run();
                 }
             }
         }
         return FailoverReport.of(outages, etcdVersion, soak, machine);
+    }
+
+    /** Registers the chunks of the soak test, and lets each extent manager report on all of them. */
+    private void fill(final BenchedCluster cluster, final BenchClients clients) {
+        final int[] chunks = clients.build(cluster, new FleetShape(options.chunks()));
+        progress.println("bench: " + SOAK_MANAGERS + " extent managers report on " + chunks.length + " chunks");
+        for (int i = 0; i < SOAK_MANAGERS; i++) {
+            clients.report(cluster, BenchFleet.FILLING_EM + 1 + i, chunks);
+        }
     }
 
     private void kill(final BenchedCluster cluster, final BenchClients clients) {
@@ -93,9 +104,9 @@ public final class FailoverBenchmark {
                 }
             }
         }
-        outages.add(ClusterReport.Outage.of(FailoverReport.STOWAGE, ownNs, TIMES.electionTimeoutNs()));
+        outages.add(Outage.of(FailoverReport.STOWAGE, ownNs, TIMES.electionTimeoutNs()));
         if (etcdVersion != null) {
-            outages.add(ClusterReport.Outage.of(FailoverReport.ETCD, etcdNs, EtcdCluster.ELECTION_TIMEOUT_NS));
+            outages.add(Outage.of(FailoverReport.ETCD, etcdNs, EtcdCluster.ELECTION_TIMEOUT_NS));
         }
     }
 
@@ -107,7 +118,7 @@ public final class FailoverBenchmark {
         for (int round = 0; round < timesNs.length; round++) {
             timesNs[round] = inSession(cluster, clients, session -> session.handOver(progress));
         }
-        outages.add(ClusterReport.Outage.of(FailoverReport.HAND_OVER, timesNs, TIMES.electionTimeoutNs()));
+        outages.add(Outage.of(FailoverReport.HAND_OVER, timesNs, TIMES.electionTimeoutNs()));
     }
 
     /**
@@ -117,7 +128,7 @@ public final class FailoverBenchmark {
     private long inSession(
             final BenchedCluster cluster, final BenchClients clients, final ToLongFunction<Outages> round) {
         try (ClusterLink link = clients.stowage(cluster, Role.OPERATOR, 0)) {
-            return round.applyAsLong(new Outages(cluster, link, members.idle().create()));
+            return round.applyAsLong(new Outages(cluster, link, MemberSettings.IDLE.create()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.stowage.bench.cluster;
 
+import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.Bounds;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,13 +39,13 @@ public record FailoverOptions(
         Bounds.require("soak-seconds", soakSeconds, 0, MAX_SECONDS);
         Bounds.require("busy-threads", busyThreads, 0, MAX_BUSY_THREADS);
         Bounds.require("snapshot-seconds", snapshotSeconds, 1, MAX_SECONDS);
+        new FleetShape(chunks).limits();
         if (kills + handOvers + soakSeconds == 0) {
             throw new IllegalArgumentException("nothing to measure: set --kills, --hand-overs or --soak-seconds");
         }
     }
 
-    /** Returns options for members that force each write to disk, as etcd does. */
     ClusterOptions cluster() {
-        return ClusterOptions.durable(members, chunks, memberOptions);
+        return new ClusterOptions(members, memberOptions);
     }
 }

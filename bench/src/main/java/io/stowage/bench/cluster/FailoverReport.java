@@ -1,6 +1,7 @@
 package io.stowage.bench.cluster;
 
 import io.stowage.bench.output.Machine;
+import io.stowage.bench.output.Numbers;
 import io.stowage.bench.output.Report;
 import io.stowage.bench.output.ReportText;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param machine     at the start.
  */
 public record FailoverReport(
-        List<ClusterReport.Outage> outages,
+        List<Outage> outages,
         @Nullable Double ratio,
         @Nullable String etcdVersion,
         @Nullable Soak soak,
@@ -51,7 +52,7 @@ public record FailoverReport(
             double maxLoadAverage) {}
 
     static FailoverReport of(
-            final List<ClusterReport.Outage> outages,
+            final List<Outage> outages,
             final @Nullable String etcdVersion,
             final @Nullable Soak soak,
             final Machine machine) {
@@ -64,7 +65,14 @@ public record FailoverReport(
 
     @Override
     public void describe(final ReportText out) {
-        ClusterReport.describe(out, outages);
+        out.table(outages)
+                .column("without service", Outage::of)
+                .column("kills", Outage::kills)
+                .column("min ms", each -> millis(each.minNs()))
+                .column("p50 ms", each -> millis(each.p50Ns()))
+                .column("p90 ms", each -> millis(each.p90Ns()))
+                .column("max ms", each -> millis(each.maxNs()))
+                .column("p50 / election timeout", "%.2f", Outage::medianShare);
         if (ratio != null) {
             out.atMost("median, stowage / etcd " + etcdVersion, TARGET, ratio, "");
         } else if (medianNs(outages, STOWAGE).isPresent()) {
@@ -79,10 +87,14 @@ public record FailoverReport(
         out.conditions(machine);
     }
 
-    private static Optional<Long> medianNs(final List<ClusterReport.Outage> outages, final String system) {
+    private static String millis(final long ns) {
+        return Numbers.format("%,.0f", ns / 1e6);
+    }
+
+    private static Optional<Long> medianNs(final List<Outage> outages, final String system) {
         return outages.stream()
                 .filter(outage -> outage.of().equals(system))
-                .map(ClusterReport.Outage::p50Ns)
+                .map(Outage::p50Ns)
                 .findFirst();
     }
 }

@@ -19,10 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param member this member's id.
  * @param members all members, in the format of {@code cluster.members}.
- * @param journal whether a Stowage member writes its own journal.
  * @param times the member's timeouts.
- * @param reserved the baseline echo service's canned reply to a reservation, in hexadecimal.
- * @param freed its canned reply to any other request, in hexadecimal.
+ * @param reply the baseline echo service's canned reply, in hexadecimal.
  */
 public record MemberSettings(
         MemberKind kind,
@@ -31,12 +29,11 @@ public record MemberSettings(
         String directory,
         UUID cluster,
         Limits limits,
-        SyncLevel sync,
-        boolean journal,
-        IdleStrategyKind idle,
         MemberTimeouts times,
-        String reserved,
-        String freed) {
+        String reply) {
+    /** The idle strategy of the members and their clients. */
+    public static final IdleStrategyKind IDLE = IdleStrategyKind.BACKOFF;
+
     private static final JsonMapper JSON = new JsonMapper();
 
     static MemberSettings parse(final String json) {
@@ -54,8 +51,8 @@ public record MemberSettings(
     }
 
     /**
-     * Returns the configuration of a Stowage member, with automatic snapshots off. Members of the baseline echo cluster
-     * use it too.
+     * Returns the configuration of a Stowage member, which forces each write to disk and takes no snapshot by itself.
+     * Members of the baseline echo cluster use it too.
      */
     ClusterMemberContext context() {
         final ClusterMemberContext context = new ClusterMemberContext()
@@ -64,10 +61,10 @@ public record MemberSettings(
                 .members(members)
                 .memberId(member)
                 .limits(limits)
-                .syncLevel(sync)
-                .journal(journal)
+                .syncLevel(SyncLevel.BATCH)
+                .journal(true)
                 .snapshots(new SnapshotSettings(0, 1, 0, 0))
-                .idleStrategy(idle)
+                .idleStrategy(IDLE)
                 .terminationHook(MemberProgram::onTermination);
         // As in `stowage serve`, the admin listener is on loopback, with the same number as the member's UDP port.
         context.admin(
@@ -82,10 +79,7 @@ public record MemberSettings(
     }
 
     EchoReplies replies() {
-        return new EchoReplies(frame(reserved), frame(freed));
-    }
-
-    private static DirectBuffer frame(final String hex) {
-        return new UnsafeBuffer(HexFormat.of().parseHex(hex));
+        final DirectBuffer frame = new UnsafeBuffer(HexFormat.of().parseHex(reply));
+        return new EchoReplies(frame, frame);
     }
 }

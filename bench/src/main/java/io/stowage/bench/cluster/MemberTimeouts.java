@@ -17,10 +17,6 @@ public record MemberTimeouts(long electionTimeoutNs, long candidateTimeoutNs, lo
             Key.CLUSTER_CANDIDATE_TIMEOUT.defaultNumber(),
             Key.MEDIA_LIVENESS_TIMEOUT.defaultNumber());
 
-    /** Long timeouts for members that are suspended while the other cluster is measured. */
-    static final MemberTimeouts SUSPENDABLE = new MemberTimeouts(
-            TimeUnit.SECONDS.toNanos(60), TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(120));
-
     /** Returns how long a starting member waits for the others: twice the election timeout, but at least 20 seconds. */
     long startupCanvassTimeoutNs() {
         return Math.max(TimeUnit.SECONDS.toNanos(20), 2 * electionTimeoutNs);

@@ -1,7 +1,4 @@
-/**
- * Benchmarks of a multi-process cluster on loopback: throughput and latency compared with an Aeron Cluster echo,
- * failover, and snapshot stalls.
- */
+/** Clusters of several processes on loopback, for Stowage, etcd and an Aeron Cluster echo, and the failover benchmark. */
 @NullMarked
 package io.stowage.bench.cluster;
 

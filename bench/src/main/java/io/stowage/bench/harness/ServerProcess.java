@@ -90,11 +90,6 @@ public final class ServerProcess implements AutoCloseable {
         throw exited();
     }
 
-    /** Returns the process id. */
-    public long pid() {
-        return process.pid();
-    }
-
     public ProcessHandle handle() {
         return process.toHandle();
     }
@@ -117,7 +112,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Returns the number of open file descriptors. */
     public long descriptors() {
-        try (Stream<Path> open = Files.list(Path.of("/proc/" + pid(), "fd"))) {
+        try (Stream<Path> open = Files.list(Path.of("/proc/" + process.pid(), "fd"))) {
             return open.count();
         } catch (final IOException e) {
             throw new BenchException("cannot count the server's file descriptors: " + FileErrors.describe(e), e);

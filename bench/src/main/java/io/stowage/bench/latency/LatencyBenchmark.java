@@ -4,6 +4,7 @@ import io.stowage.bench.cluster.BenchClients;
 import io.stowage.bench.cluster.BenchedCluster;
 import io.stowage.bench.cluster.ClusterOptions;
 import io.stowage.bench.cluster.MemberKind;
+import io.stowage.bench.cluster.MemberSettings;
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.BenchException;
@@ -59,7 +60,7 @@ public final class LatencyBenchmark {
         try (BenchedCluster cluster = new BenchedCluster(
                         MemberKind.STOWAGE, directory, members, shape.limitsOfActive(2), options.times(), null);
                 BenchClients clients =
-                        new BenchClients(members.idle(), options.times().livenessNs())) {
+                        new BenchClients(MemberSettings.IDLE, options.times().livenessNs())) {
             final Thread cleaner = new Thread(cluster::abandon, "bench-cleaner");
             Runtime.getRuntime().addShutdownHook(cleaner);
             cluster.awaitStarted();

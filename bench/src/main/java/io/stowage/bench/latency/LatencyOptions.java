@@ -44,6 +44,6 @@ public record LatencyOptions(
      * Returns options for three members that force each write to disk, with enough heap for the metrics of every chunk.
      */
     ClusterOptions cluster() {
-        return ClusterOptions.durable(3, chunks, List.of("-Xmx1g"));
+        return new ClusterOptions(3, List.of("-Xmx1g"));
     }
 }

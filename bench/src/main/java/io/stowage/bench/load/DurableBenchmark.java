@@ -4,7 +4,6 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.RunDirectory;
 import io.stowage.bench.journal.SyncBaseline;
-import io.stowage.bench.output.Machine;
 import io.stowage.bench.output.Numbers;
 import io.stowage.bench.placement.cluster.Cluster;
 import io.stowage.bench.placement.cluster.ClusterFile;
@@ -12,7 +11,6 @@ import io.stowage.server.config.IdleStrategyKind;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,10 +86,9 @@ public final class DurableBenchmark implements AutoCloseable {
         final FleetShape shape = new FleetShape(options.chunks());
         try (RunDirectory directory = new RunDirectory(options.directory());
                 DurableBenchmark benchmark = new DurableBenchmark(options, directory.path(), progress)) {
-            final Machine machine = Machine.now();
             // Start the peers first, because building and starting them may exceed Stowage's session timeout.
             benchmark.startPeers(shape, peers);
-            return benchmark.compare(shape, machine);
+            return benchmark.compare(shape);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -114,7 +111,7 @@ public final class DurableBenchmark implements AutoCloseable {
         }
     }
 
-    private DurableReport compare(final FleetShape shape, final Machine machine) throws IOException {
+    private DurableReport compare(final FleetShape shape) throws IOException {
         progress.println("bench: registering " + shape.chunks() + " chunks");
         final int clients =
                 options.demands().stream().mapToInt(Demand::clients).max().orElseThrow();
@@ -123,12 +120,11 @@ public final class DurableBenchmark implements AutoCloseable {
                         new MeasuredSystem(PREFETCHING, true, new KeeperAllocator(server, clients));
                 WholeAllocations whole = new WholeAllocations(server, directory.resolve("table"))) {
             systems.addFirst(new MeasuredSystem(OURS, true, new RoundTripAllocator(server, clients)));
-            return measure(prefetching, whole, machine);
+            return measure(prefetching, whole);
         }
     }
 
-    private DurableReport measure(final MeasuredSystem prefetching, final WholeAllocations whole, final Machine machine)
-            throws IOException {
+    private DurableReport measure(final MeasuredSystem prefetching, final WholeAllocations whole) throws IOException {
         final long allNs = TimeUnit.SECONDS.toNanos(options.seconds());
         final long slicesPerRound = 1
                 + (1L + PEERS.size()) * options.demands().size()
@@ -153,27 +149,15 @@ public final class DurableBenchmark implements AutoCloseable {
         final List<DurableReport.Figures> figures = new ArrayList<>();
         for (final Demand demand : options.demands()) {
             final MeasuredSystem keeper = demand.isSingle() ? prefetching : null;
-            systems.forEach(each -> figures.add(each.figures(demand, systems.getFirst(), keeper)));
+            systems.forEach(each -> figures.add(each.figures(demand, keeper)));
             if (keeper != null) {
-                figures.add(keeper.figures(demand, systems.getFirst(), keeper));
+                figures.add(keeper.figures(demand, keeper));
             }
         }
-        final DurableReport.Setup setup = new DurableReport.Setup(
-                options.idle().toString(),
-                options.chunks(),
-                rounds,
-                TimeUnit.NANOSECONDS.toMillis(sliceNs),
-                Files.getFileStore(directory).type(),
-                Machine.now().loadAverage());
         final List<MeasuredSystem> durablePeers =
                 systems.stream().skip(1).filter(MeasuredSystem::isDurable).toList();
         return new DurableReport(
-                figures,
-                whole.figures(durablePeers, options.demands()),
-                Numbers.median(baseline),
-                notes,
-                setup,
-                machine);
+                figures, whole.figures(durablePeers, options.demands()), Numbers.median(baseline), notes);
     }
 
     private void round(final MeasuredSystem prefetching, final long ownNs, final long peerNs) {

@@ -1,8 +1,5 @@
 package io.stowage.bench.load;
 
-import io.stowage.bench.output.Machine;
-import io.stowage.bench.output.Report;
-import io.stowage.bench.output.ReportText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,21 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param notes remarks on skipped systems.
  */
 public record DurableReport(
-        List<Figures> figures,
-        List<WholeAllocation> wholeAllocations,
-        double floorSyncsPerSecond,
-        List<String> notes,
-        Setup setup,
-        Machine machine)
-        implements Report {
-
+        List<Figures> figures, List<WholeAllocation> wholeAllocations, double floorSyncsPerSecond, List<String> notes) {
     /**
      * The results of one system under one workload.
      *
      * @param durable whether the system logs each extent before it replies.
      * @param extentsPerSecond the median over the rounds.
-     * @param oursOverThis Stowage's rate divided by this system's, as the median over the rounds.
-     * @param prefetchingOverThis the same ratio for the prefetching keeper; null unless requests are for one extent.
+     * @param prefetchingOverThis the prefetching keeper's rate divided by this system's, as the median over the rounds;
+     *     null unless requests are for one extent.
      * @param extents the total over all rounds, like the log's records and syncs.
      */
     public record Figures(
@@ -36,9 +26,6 @@ public record DurableReport(
             boolean durable,
             Demand demand,
             double extentsPerSecond,
-            double min,
-            double max,
-            double oursOverThis,
             @Nullable Double prefetchingOverThis,
             long extents,
             long records,
@@ -46,11 +33,6 @@ public record DurableReport(
         /** Returns the product name, such as {@code hdfs}. */
         public String family() {
             return system.split("-", 2)[0];
-        }
-
-        /** Returns the display name. */
-        public String title() {
-            return durable ? system : system + " (not durable)";
         }
     }
 
@@ -70,46 +52,5 @@ public record DurableReport(
         public String title() {
             return peer + ", " + demand.text();
         }
-    }
-
-    /** The conditions of the run. See {@link LoadReport.Setup} for the components. */
-    public record Setup(
-            String idleStrategy,
-            int chunks,
-            int rounds,
-            long sliceMillis,
-            String fileSystem,
-            double loadAverageAtTheEnd) {}
-
-    @Override
-    public void describe(final ReportText out) {
-        out.table(figures)
-                .column("placed and durable", Figures::title)
-                .column("clients", each -> each.demand().clients())
-                .column("per request", each -> each.demand().extents())
-                .column("extents/s", "%,.0f", Figures::extentsPerSecond)
-                .column("min", "%,.0f", Figures::min)
-                .column("max", "%,.0f", Figures::max)
-                .column("stowage / this", "%.2f", Figures::oursOverThis)
-                .column("prefetching / this", "%.2f", Figures::prefetchingOverThis)
-                .column(
-                        "extents per sync",
-                        "%,.1f",
-                        each -> each.syncs() == 0 ? null : (double) each.extents() / each.syncs())
-                .column("records per extent", "%.3f", each -> (double) each.records() / each.extents());
-        out.table(wholeAllocations)
-                .column("one keeper, SQLite table", each -> each.inFlight() + " in flight")
-                .column("extents/s", "%,.0f", WholeAllocation::extentsPerSecond)
-                .column("min", "%,.0f", WholeAllocation::min)
-                .column("max", "%,.0f", WholeAllocation::max);
-        for (final WholeAllocation each : wholeAllocations) {
-            each.comparisons()
-                    .forEach(other ->
-                            out.value(each.inFlight() + " in flight / " + other.title(), "%.2f", other.ratio()));
-        }
-        out.value("disk baseline", "%,.0f fdatasyncs/s", floorSyncsPerSecond);
-        out.note("Extents have three replicas. bench/peers/README.md describes how the systems differ.");
-        notes.forEach(out::note);
-        out.conditions(setup, machine);
     }
 }

@@ -10,14 +10,14 @@ import org.HdrHistogram.Histogram;
  * Collects the per-round samples of one workload, for Stowage and for the baseline echo server, which only sends canned
  * replies.
  */
-public final class EchoComparison {
+final class EchoComparison {
     private final String load;
     private final Loop loop;
     private final List<Sample> server = new ArrayList<>();
     private final List<Sample> echo = new ArrayList<>();
 
     /** Creates an empty comparison for the named workload. */
-    public EchoComparison(final String load, final Loop loop) {
+    EchoComparison(final String load, final Loop loop) {
         this.load = load;
         this.loop = loop;
     }
@@ -27,12 +27,12 @@ public final class EchoComparison {
     }
 
     /** Returns the load generator. */
-    public Loop loop() {
+    Loop loop() {
         return loop;
     }
 
     /** Adds the samples of one round. */
-    public void add(final Sample ofServer, final Sample ofEcho) {
+    void add(final Sample ofServer, final Sample ofEcho) {
         server.add(ofServer);
         echo.add(ofEcho);
     }
@@ -43,7 +43,7 @@ public final class EchoComparison {
      *
      * @param lessIsBetter whether the target is an upper limit instead of a lower one.
      */
-    public LoadReport.Ratio ratio(
+    LoadReport.Ratio ratio(
             final String name, final ToDoubleFunction<Sample> figure, final double target, final boolean lessIsBetter) {
         final double[] ratios = new double[server.size()];
         for (int i = 0; i < ratios.length; i++) {
@@ -79,7 +79,7 @@ public final class EchoComparison {
     /**
      * Returns the latency percentiles and throughput over all rounds: first Stowage's, then the baseline echo server's.
      */
-    public List<LoadReport.Figures> figures() {
+    List<LoadReport.Figures> figures() {
         return List.of(figures("server", server), figures("echo", echo));
     }
 

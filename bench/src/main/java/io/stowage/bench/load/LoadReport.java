@@ -86,14 +86,6 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
 
     @Override
     public void describe(final ReportText out) {
-        describe(out, ratios, figures);
-        out.value("garbage of the server thread in " + garbage.commands() + " commands", "%,d B", garbage.bytes());
-        out.note("A stall is a gap of over 1 us on a thread that only reads the clock. The CPU share is of two cores.");
-        out.conditions(setup, machine);
-    }
-
-    /** Adds the tables that compare Stowage with the baseline echo server to {@code out}. */
-    public static void describe(final ReportText out, final List<Ratio> ratios, final List<Figures> figures) {
         out.table(ratios)
                 .column("stowage / echo", Ratio::name)
                 .column("median", "%.2f", Ratio::median)
@@ -110,5 +102,8 @@ public record LoadReport(List<Ratio> ratios, List<Figures> figures, Garbage garb
                 .column("p99.9 us", "%,.2f", each -> each.micros(each.p999Ns))
                 .column("max us", "%,.2f", each -> each.micros(each.maxNs))
                 .column("commands/s", "%,.0f", Figures::commandsPerSecond);
+        out.value("garbage of the server thread in " + garbage.commands() + " commands", "%,d B", garbage.bytes());
+        out.note("A stall is a gap of over 1 us on a thread that only reads the clock. The CPU share is of two cores.");
+        out.conditions(setup, machine);
     }
 }

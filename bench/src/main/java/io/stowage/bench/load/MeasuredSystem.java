@@ -3,7 +3,6 @@ package io.stowage.bench.load;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.output.Numbers;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,11 +57,9 @@ final class MeasuredSystem implements AutoCloseable {
      * Summarises this system's rounds under the workload {@code demand}. Ratios are computed within each round, because
      * noise varies between rounds.
      *
-     * @param ours Stowage without prefetching, whose rate is divided by this system's.
-     * @param prefetching likewise Stowage with prefetching, or null to omit that ratio.
+     * @param prefetching Stowage with prefetching, whose rate is divided by this system's, or null to omit that ratio.
      */
-    DurableReport.Figures figures(
-            final Demand demand, final MeasuredSystem ours, final @Nullable MeasuredSystem prefetching) {
+    DurableReport.Figures figures(final Demand demand, final @Nullable MeasuredSystem prefetching) {
         final List<Turn> all = turns(demand);
         final double[] rates = rates(demand);
         return new DurableReport.Figures(
@@ -70,9 +67,6 @@ final class MeasuredSystem implements AutoCloseable {
                 isDurable,
                 demand,
                 Numbers.median(rates),
-                Arrays.stream(rates).min().orElseThrow(),
-                Arrays.stream(rates).max().orElseThrow(),
-                ours.medianRatio(demand, rates),
                 prefetching == null ? null : prefetching.medianRatio(demand, rates),
                 all.stream().mapToLong(Turn::extents).sum(),
                 all.stream().mapToLong(Turn::records).sum(),

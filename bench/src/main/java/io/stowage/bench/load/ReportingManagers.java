@@ -30,11 +30,8 @@ public final class ReportingManagers {
 
     private ReportingManagers() {}
 
-    /**
-     * Connects one extent manager, reports its usage of the given chunks, and returns the number of report entries
-     * accepted.
-     */
-    public static long report(final SessionContext session, final int[] chunks, final IdleStrategy idle) {
+    /** Connects one extent manager, and reports its usage of the given chunks. */
+    public static void report(final SessionContext session, final int[] chunks, final IdleStrategy idle) {
         final ExtentLedger ledger = new ExtentLedger(CLASSES.length * chunks.length);
         for (final int chunk : chunks) {
             for (final int spaceClass : CLASSES) {
@@ -46,23 +43,22 @@ public final class ReportingManagers {
                 .session(session)
                 .ledger(ledger)
                 .listener(listener))) {
-            while (listener.rows < 0) {
+            while (!listener.isReported) {
                 idle.idle(client.poll());
                 if (listener.refusal != null) {
                     throw new BenchException(listener.refusal);
                 }
             }
         }
-        return listener.rows;
     }
 
     private static final class ReportListener implements ExtentListener {
-        private long rows = -1;
+        private boolean isReported;
         private @Nullable String refusal;
 
         @Override
         public void onReported(final long version, final long reported, final long position) {
-            rows = reported;
+            isReported = true;
         }
 
         @Override

@@ -16,8 +16,6 @@ import org.openjdk.jmh.runner.options.TimeValue;
 
 /** The options that a user has given in JMH's own syntax. They override the benchmark's. */
 record JmhArguments(Options given) {
-    private static final String SIZES = "sizes";
-
     static JmhArguments parse(final List<String> arguments) {
         final CommandLineOptions given;
         try {
@@ -69,7 +67,6 @@ record JmhArguments(Options given) {
                 .parent(given)
                 .include(options.include())
                 .param(MicroBenchmarks.CHUNKS, chunks)
-                .param(SIZES, String.join("x", chunks))
                 .forks(options.forks())
                 .warmupIterations(given.getWarmupIterations().orElse(options.iterations()))
                 .warmupTime(given.getWarmupTime().orElse(time))

@@ -23,7 +23,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 public final class MicroBenchmarks {
     static final String CHUNKS = "chunks";
     /** JMH's name for the bytes allocated per operation. */
-    public static final String GARBAGE = "gc.alloc.rate.norm";
+    private static final String GARBAGE = "gc.alloc.rate.norm";
 
     private static final String BASELINE = FrameCopyBenchmark.class.getSimpleName() + ".copy";
     private static final String IGNORE_LOCK = "jmh.ignoreLock";
@@ -43,15 +43,6 @@ public final class MicroBenchmarks {
         final List<MicroResult> results = results(measure(options, given, progress));
         final boolean garbageFree = results.stream().noneMatch(MicroResult::makesGarbage);
         return new MicroReport(results, garbageFree, given.jvmArguments(), options, machine);
-    }
-
-    /**
-     * Runs JMH with the allocation and CPU share profilers, and returns its raw results.
-     *
-     * @throws BenchException if no benchmark matches or one fails.
-     */
-    public static Collection<RunResult> measure(final MicroOptions options, final PrintStream progress) {
-        return measure(options, JmhArguments.parse(List.of()), progress);
     }
 
     private static Collection<RunResult> measure(
@@ -109,7 +100,7 @@ public final class MicroBenchmarks {
     }
 
     /** Returns the profiler metric named {@code figure} from JMH's secondary results. Throws if it is missing. */
-    public static Result<?> secondary(final Map<String, ?> results, final String figure) {
+    private static Result<?> secondary(final Map<String, ?> results, final String figure) {
         if (results.get(figure) instanceof Result<?> result) {
             return result;
         }

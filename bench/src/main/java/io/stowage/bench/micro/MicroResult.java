@@ -41,17 +41,11 @@ public record MicroResult(
 
     /**
      * Returns whether this benchmark allocated at least one heap byte per operation, and at least
-     * {@link #HARNESS_BYTES} per iteration.
+     * {@link #HARNESS_BYTES} per iteration. NaN counts as garbage.
      */
     public boolean makesGarbage() {
-        return !benchmark.equals(PREFETCH) && isGarbage(bytesPerOp, operations);
-    }
-
-    /**
-     * Returns whether heap allocation is at least one byte per operation and also at least {@link #HARNESS_BYTES} over
-     * all {@code operations}. Returns true for NaN.
-     */
-    public static boolean isGarbage(final double bytesPerOp, final long operations) {
-        return !(bytesPerOp < GARBAGE_LIMIT_BYTES) && !(bytesPerOp * operations < HARNESS_BYTES);
+        return !benchmark.equals(PREFETCH)
+                && !(bytesPerOp < GARBAGE_LIMIT_BYTES)
+                && !(bytesPerOp * operations < HARNESS_BYTES);
     }
 }

@@ -35,7 +35,7 @@ final class Measurement {
     Measurement(final Contender system, final ProductionOptions options, final Consumer<String> progress) {
         this.system = system;
         this.progress = progress;
-        leaderChanges = options.freezes();
+        leaderChanges = options.rounds();
         warmUpNs = TimeUnit.SECONDS.toNanos(options.warmUpSeconds());
         durationNs = TimeUnit.SECONDS.toNanos(options.seconds());
     }

@@ -97,7 +97,7 @@ public final class ProductionBenchmark {
                     .run(
                             options.rows(),
                             () -> options.rows().contains(Part.FREEZE)
-                                    ? FrozenLeader.run(cluster, options.freezes(), progress)
+                                    ? FrozenLeader.run(cluster, options.rounds(), progress)
                                     : Map.of());
             usesClassCache = cluster.usesClassCache();
             return figures;

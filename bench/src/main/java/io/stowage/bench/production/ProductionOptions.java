@@ -21,7 +21,7 @@ public record ProductionOptions(
         boolean withEtcd,
         int warmUpSeconds,
         int seconds,
-        int freezes,
+        int rounds,
         List<String> settings,
         List<String> memberOptions,
         @Nullable String launcher,
@@ -69,7 +69,7 @@ public record ProductionOptions(
     public ProductionOptions {
         Bounds.require("--warm-up-seconds", warmUpSeconds, 0, 600);
         Bounds.require("--seconds", seconds, 1, 600);
-        Bounds.require("--freezes", freezes, 1, 1_000);
+        Bounds.require("--rounds", rounds, 1, 1_000);
     }
 
     /** Returns whether any row needs the cluster that all rows but the curve and its floor share. */

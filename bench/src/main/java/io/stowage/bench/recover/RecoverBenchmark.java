@@ -70,7 +70,7 @@ public final class RecoverBenchmark {
         final Scenario scenario = loss.scenario();
         final Map<String, Outcome> systems = systems(keepers);
         final Map<String, Double> atRisk = new LinkedHashMap<>();
-        systems.forEach((name, outcome) -> atRisk.put(name, outcome.atRiskSeconds() / RecoverReport.UNIT_SECONDS));
+        systems.forEach((name, outcome) -> atRisk.put(name, outcome.atRiskSeconds()));
         final double withOne = stowage(Setup.tutorial(1)).seconds() / boundSeconds;
         final Double withMany = WITH_MANY_KEEPERS.contains(scenario.name()) && !isQuick
                 ? stowage(Setup.tutorial(MANY_KEEPERS)).seconds() / boundSeconds
@@ -93,7 +93,7 @@ public final class RecoverBenchmark {
                 scenario.name(),
                 scenario.description(),
                 loss.copies(),
-                boundSeconds / RecoverReport.UNIT_SECONDS,
+                boundSeconds,
                 relativeTimes(systems),
                 atRisk,
                 TARGET,

@@ -15,16 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param extentManagers the number of extent managers that shared the extents.
  */
 public record RecoverReport(int extentManagers, List<Result> results) implements Report {
-    /** The unit of {@link Result#bound} and {@link Result#atRisk}, which released scripts expect. */
-    static final double UNIT_SECONDS = 10;
-
     /**
      * The results of one scenario.
      *
      * @param copies the number of segments to rebuild.
-     * @param bound the shortest time that the bandwidth allows, in units of ten seconds.
+     * @param boundSeconds the shortest time that the bandwidth allows.
      * @param time each system's rebuild time divided by the bound. The other systems are models.
-     * @param atRisk each system's time until no extent was without redundancy, in units of ten seconds.
+     * @param atRiskSeconds each system's time until no extent was without redundancy.
      * @param target the limit for Stowage's relative time.
      * @param fewManagers Stowage's relative time with one extent manager.
      * @param manyManagers the same with 1,023, or null if not measured.
@@ -36,9 +33,9 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
             String scenario,
             String description,
             int copies,
-            double bound,
+            double boundSeconds,
             Map<String, Double> time,
-            Map<String, Double> atRisk,
+            Map<String, Double> atRiskSeconds,
             double target,
             double fewManagers,
             @Nullable Double manyManagers,
@@ -102,25 +99,25 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
     public void describe(final ReportText out) {
         final String ours = RecoverBenchmark.OURS;
         final List<Result> risky = results.stream()
-                .filter(each -> each.atRisk.getOrDefault(ours, 0.0) > 0)
+                .filter(each -> each.atRiskSeconds.getOrDefault(ours, 0.0) > 0)
                 .toList();
         out.table(results)
                 .column("lost; time / bound", RecoverReport::title)
                 .column("copies", Result::copies)
-                .column("bound, s", "%,.0f", each -> each.bound * UNIT_SECONDS)
-                .column("stowage", each -> figure(each.time.get(ours), 1, 3))
+                .column("bound, s", "%,.0f", Result::boundSeconds)
+                .column("stowage", each -> figure(each.time.get(ours), 3))
                 .column("1 keeper", "%.3f", Result::fewManagers)
-                .column("1,023 keepers", each -> figure(each.manyManagers, 1, 3))
+                .column("1,023 keepers", each -> figure(each.manyManagers, 3))
                 .column("target", "%.2f", Result::target)
-                .column("hdfs model", each -> figure(each.time.get("hdfs"), 1, 3))
-                .column("ozone model", each -> figure(each.time.get("ozone"), 1, 3))
-                .column("ceph model", each -> figure(each.time.get("ceph"), 1, 3));
+                .column("hdfs model", each -> figure(each.time.get("hdfs"), 3))
+                .column("ozone model", each -> figure(each.time.get("ozone"), 3))
+                .column("ceph model", each -> figure(each.time.get("ceph"), 3));
         out.table(risky)
                 .column("seconds until nothing is at risk", RecoverReport::title)
-                .column("stowage", each -> figure(each.atRisk.get(ours), UNIT_SECONDS, 1))
-                .column("hdfs model", each -> figure(each.atRisk.get("hdfs"), UNIT_SECONDS, 1))
-                .column("ozone model", each -> figure(each.atRisk.get("ozone"), UNIT_SECONDS, 1))
-                .column("ceph model", each -> figure(each.atRisk.get("ceph"), UNIT_SECONDS, 1));
+                .column("stowage", each -> figure(each.atRiskSeconds.get(ours), 1))
+                .column("hdfs model", each -> figure(each.atRiskSeconds.get("hdfs"), 1))
+                .column("ozone model", each -> figure(each.atRiskSeconds.get("ozone"), 1))
+                .column("ceph model", each -> figure(each.atRiskSeconds.get("ceph"), 1));
         final List<NamedRun> runs = results.stream()
                 .flatMap(
                         result -> result.runs.stream().map(run -> new NamedRun(result.scenario + " " + run.setup, run)))
@@ -148,7 +145,7 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
         return result.scenario + ": " + result.description;
     }
 
-    private static String figure(final @Nullable Double value, final double scale, final int digits) {
-        return value == null ? "-" : format("%." + digits + "f", value * scale);
+    private static String figure(final @Nullable Double value, final int digits) {
+        return value == null ? "-" : format("%." + digits + "f", value);
     }
 }

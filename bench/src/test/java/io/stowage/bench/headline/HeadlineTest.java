@@ -48,9 +48,7 @@ class HeadlineTest {
                         new DurableReport.WholeAllocation(
                                 256, 60, 60, 60, List.of(comparison(1, 6), comparison(64, 2)))),
                 900,
-                List.of(),
-                new DurableReport.Setup("backoff", 20, 3, 1, "ext4", 0),
-                Machine.now());
+                List.of());
 
         final String text = new HeadlineReport(
                         List.of(HeadlineBenchmark.prefetching(report), HeadlineBenchmark.wholeAllocations(report)),
@@ -78,7 +76,7 @@ class HeadlineTest {
     private static DurableReport.Figures figures(
             final String system, final int extents, final double rate, final @Nullable Double ratio) {
         return new DurableReport.Figures(
-                system, !system.startsWith("ozone"), new Demand(8, extents), rate, rate, rate, 1, ratio, 1, 1, 1);
+                system, !system.startsWith("ozone"), new Demand(8, extents), rate, ratio, 1, 1, 1);
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.load.DurableReport.Figures;
-import io.stowage.bench.placement.chart.DurableChart;
 import io.stowage.server.config.IdleStrategyKind;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -26,7 +25,7 @@ class DurableBenchmarkTest {
     private Path directory = Path.of("");
 
     @Test
-    void shouldCompareStowageWithPeersAndDisk(@TempDir final Path charts) {
+    void shouldCompareStowageWithPeersAndDisk() {
         final DurableReport report = run(ONE, MANY);
 
         assertThat(report.notes()).isEmpty();
@@ -52,8 +51,9 @@ class DurableBenchmarkTest {
         assertThat(ours.extents()).isGreaterThanOrEqualTo(3 * 8 * 64).isGreaterThan(ours.records());
         assertThat(peer.extentsPerSecond()).isEqualTo(6_400);
         assertThat(peer.extents()).as("three rounds, without the warm-up").isEqualTo(3 * 3_200);
-        assertThat(peer.oursOverThis()).isEqualTo(ours.extentsPerSecond() / 6_400);
-        assertThat(report.text()).containsPattern("hdfs-namenode +8 +64 +6,400").contains("ozone-scm (not durable)");
+        assertThat(report.figures().getLast().durable())
+                .as("Ozone records no blocks")
+                .isFalse();
         assertThat(report.wholeAllocations())
                 .extracting(DurableReport.WholeAllocation::inFlight)
                 .containsExactly(8, 256);
@@ -63,9 +63,6 @@ class DurableBenchmarkTest {
                         new DurableReport.Comparison("hdfs-namenode", ONE, whole.extentsPerSecond() / 6_400),
                         new DurableReport.Comparison("hdfs-namenode", MANY, whole.extentsPerSecond() / 6_400));
         assertThat(directory).isEmptyDirectory();
-
-        DurableChart.write(report, charts);
-        assertThat(charts.resolve("load-peers.svg")).content().contains("8 clients x 64: 6,400");
     }
 
     @Test

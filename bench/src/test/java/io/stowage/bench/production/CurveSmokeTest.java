@@ -7,6 +7,7 @@ import io.stowage.bench.cluster.BenchedCluster;
 import io.stowage.bench.cluster.ClusterOptions;
 import io.stowage.bench.cluster.EchoFloor;
 import io.stowage.bench.cluster.MemberKind;
+import io.stowage.bench.cluster.MemberSettings;
 import io.stowage.bench.cluster.MemberTimeouts;
 import io.stowage.bench.curve.CurveOptions;
 import io.stowage.bench.curve.CurvePoint;
@@ -41,8 +42,8 @@ class CurveSmokeTest {
     @Test
     void shouldTimeReservationsAndKeepOnlyTheNewestExtents(@TempDir final Path directory) {
         final FleetShape shape = new FleetShape(100);
-        final ClusterOptions options = ClusterOptions.durable(Contender.MEMBERS, shape.chunks(), List.of());
-        try (BenchClients clients = new BenchClients(options.idle(), TIMEOUTS.livenessNs());
+        final ClusterOptions options = new ClusterOptions(Contender.MEMBERS, List.of());
+        try (BenchClients clients = new BenchClients(MemberSettings.IDLE, TIMEOUTS.livenessNs());
                 BenchedCluster cluster =
                         new BenchedCluster(MemberKind.STOWAGE, directory, options, shape.limits(), TIMEOUTS, null)) {
             final int[] chunks = clients.build(cluster, shape);

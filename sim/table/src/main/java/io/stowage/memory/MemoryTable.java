@@ -94,7 +94,7 @@ public class MemoryTable implements ExtentTable {
 
     protected final void store(final Extent extent) {
         saved.put(extent);
-        if (extents != saved) {
+        if (!extents.equals(saved)) {
             extents.put(extent);
         }
     }

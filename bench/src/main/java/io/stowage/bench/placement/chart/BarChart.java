@@ -1,7 +1,6 @@
 package io.stowage.bench.placement.chart;
 
 import java.awt.BasicStroke;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.knowm.xchart.XYChart;
@@ -21,20 +20,7 @@ final class BarChart {
 
     private BarChart() {}
 
-    /** A bar in the colour of a policy. */
-    record Bar(String name, String policy, double value) {}
-
     static XYChart of(final String title, final String axis, final String format, final Map<String, Double> bars) {
-        return of(
-                title,
-                axis,
-                format,
-                bars.entrySet().stream()
-                        .map(each -> new Bar(each.getKey(), each.getKey(), each.getValue()))
-                        .toList());
-    }
-
-    static XYChart of(final String title, final String axis, final String format, final List<Bar> bars) {
         final XYChart chart = new XYChartBuilder()
                 .width(ChartStyle.WIDTH)
                 .height(FRAME_HEIGHT + BAR_HEIGHT * bars.size())
@@ -42,7 +28,8 @@ final class BarChart {
                 .xAxisTitle(axis)
                 .build();
         ChartStyle.apply(chart.getStyler());
-        final double max = bars.stream().mapToDouble(Bar::value).max().orElse(0);
+        final double max =
+                bars.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
         chart.getStyler().setPlotGridHorizontalLinesVisible(false);
         chart.getStyler().setYAxisTicksVisible(false);
         chart.getStyler().setXAxisMin(0.0);
@@ -51,14 +38,14 @@ final class BarChart {
         chart.getStyler().setYAxisMax(bars.size() + 0.6);
         chart.getStyler().setXAxisTickLabelsFormattingFunction(ChartStyle::number);
         double y = bars.size();
-        for (final Bar bar : bars) {
-            final XYSeries line = chart.addSeries(bar.name(), new double[] {0, bar.value()}, new double[] {y, y});
-            line.setLineColor(ChartStyle.color(bar.policy()));
+        for (final Map.Entry<String, Double> bar : bars.entrySet()) {
+            final XYSeries line = chart.addSeries(bar.getKey(), new double[] {0, bar.getValue()}, new double[] {y, y});
+            line.setLineColor(ChartStyle.color(bar.getKey()));
             line.setLineStyle(new BasicStroke(BAR_WIDTH, BasicStroke.CAP_BUTT, BasicStroke.JOIN_BEVEL));
             line.setMarker(SeriesMarkers.NONE);
-            final String figure = String.format(Locale.ROOT, format, bar.value());
+            final String figure = String.format(Locale.ROOT, format, bar.getValue());
             chart.addAnnotation(
-                    new ChartLabel(bar.name() + ": " + figure, ChartStyle.color(bar.policy()), bar.value(), y));
+                    new ChartLabel(bar.getKey() + ": " + figure, ChartStyle.color(bar.getKey()), bar.getValue(), y));
             y--;
         }
         return chart;

@@ -1,4 +1,4 @@
-package io.stowage.bench.space;
+package io.stowage.bench.micro;
 
 import io.stowage.bench.fleet.BenchFleet;
 import io.stowage.bench.fleet.Coding;
@@ -6,7 +6,6 @@ import io.stowage.bench.fleet.FleetShape;
 import io.stowage.bench.fleet.Sessions;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.RepositionKind;
-import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.FreeWriter;
 import io.stowage.codecs.wire.KeepAliveWriter;
@@ -22,8 +21,8 @@ import io.stowage.engine.state.SpaceClass;
 import java.util.Random;
 
 /**
- * An engine in which 64 extent managers have each reported thick and thin usage on every chunk, and one more on only 64
- * chunks. Its operations send commands or queries without allocating, and throw on any refusal.
+ * An engine in which 64 extent managers have each reported thick and thin usage on every chunk. Its operations send
+ * commands without allocating, and throw on any refusal.
  */
 final class SpaceFixture implements AutoCloseable {
     static final int EMS = 64;
@@ -36,43 +35,33 @@ final class SpaceFixture implements AutoCloseable {
     private static final long SEED = 5707;
     private static final int SEGMENTS = 2;
 
-    private final Limits limits;
     private final LocalEngine local;
-    private final Sender operator = new Sender(Role.OPERATOR, 0, 0, 1);
-    private final Sender[] ems = new Sender[EMS + 1];
-    private final long[] versions = new long[EMS + 1];
+    private final Sender[] ems = new Sender[EMS];
+    private final long[] versions = new long[EMS];
     private final Sender[] senders;
-    private final long[] fences;
     private final int[] order;
-    private final int touched;
-    private final boolean touchesTheSame;
     private int turn;
     private int pass;
     private int reporter;
-    private long changes;
 
-    SpaceFixture(final int chunkCount, final Touch touch) {
+    SpaceFixture(final int chunkCount) {
         final FleetShape shape = new FleetShape(chunkCount);
-        final int rows = 2 * (EMS * chunkCount + Touch.SAME_CHUNKS) + 2;
-        limits =
-                new Limits(chunkCount, shape.limits().domains(), 1, chunkCount, EMS + 1, rows, 2 * chunkCount, 1 << 16);
+        final int rows = 2 * EMS * chunkCount + 2;
+        final Limits limits =
+                new Limits(chunkCount, shape.limits().domains(), 1, chunkCount, EMS, rows, 2 * chunkCount, 1 << 16);
         local = BenchFleet.start(limits);
         final BenchFleet fleet = new BenchFleet(local);
         senders = new Sender[chunkCount];
-        fences = new long[chunkCount];
         for (int i = 0; i < chunkCount; i++) {
             senders[i] = Sessions.chunk(fleet.register(shape, i, 0));
-            fences[i] = -1;
             keepAlive(i);
         }
-        for (int em = 0; em <= EMS; em++) {
+        for (int em = 0; em < EMS; em++) {
             ems[em] = Sessions.extentManager(em + 1);
             local.require(local.connectEm(ems[em]));
-            report(em, em < EMS ? chunkCount : Touch.SAME_CHUNKS);
+            report(em);
         }
-        touchesTheSame = touch == Touch.SAME;
-        touched = touchedChunks(touch, chunkCount);
-        order = shuffled(touched * EMS);
+        order = shuffled(chunkCount * EMS);
     }
 
     private static int[] shuffled(final int length) {
@@ -84,11 +73,6 @@ final class SpaceFixture implements AutoCloseable {
             order[other] = i;
         }
         return order;
-    }
-
-    /** Returns the engine's table limits. */
-    Limits limits() {
-        return limits;
     }
 
     /**
@@ -115,22 +99,11 @@ final class SpaceFixture implements AutoCloseable {
         return senders[pair / EMS].id();
     }
 
-    long view() {
-        return local.space(operator, chunkId(next())).next().free();
-    }
-
-    long keepAlive() {
-        return keepAlive(next() / EMS);
-    }
-
-    private long keepAlive(final int index) {
-        final long used = (changes++ & 63) * Coding.THIN_BLOCK_BYTES;
-        final KeepAliveWriter alive = local.keepAlive(senders[index], fences[index]);
-        alive.tier(Tier.CAPACITY, TIER_BYTES).thinUsedNormal(used).thinUsedPrioritized(used);
-        alive.tier(Tier.PERFORMANCE, TIER_BYTES).thinUsedNormal(used).thinUsedPrioritized(used);
+    private void keepAlive(final int index) {
+        final KeepAliveWriter alive = local.keepAlive(senders[index], -1);
+        alive.tier(Tier.CAPACITY, TIER_BYTES);
+        alive.tier(Tier.PERFORMANCE, TIER_BYTES);
         submit(alive.encodedLength());
-        fences[index] = local.fence();
-        return fences[index];
     }
 
     /**
@@ -197,28 +170,14 @@ final class SpaceFixture implements AutoCloseable {
         submit(rows.encodedLength());
     }
 
-    /**
-     * Returns the number of usage entries that {@link #report()} sends: two for each chunk that {@code touch} selects.
-     */
-    static int rowsOfAReport(final Touch touch, final int chunkCount) {
-        return 2 * touchedChunks(touch, chunkCount);
-    }
-
-    private static int touchedChunks(final Touch touch, final int chunkCount) {
-        return touch == Touch.SAME ? Touch.SAME_CHUNKS : chunkCount;
-    }
-
     /** Sends one extent manager's full space report, in which every entry differs from its previous report. */
     void report() {
-        if (touchesTheSame) {
-            report(EMS, touched);
-        } else {
-            reporter = reporter + 1 == EMS ? 0 : reporter + 1;
-            report(reporter, touched);
-        }
+        reporter = reporter + 1 == EMS ? 0 : reporter + 1;
+        report(reporter);
     }
 
-    private void report(final int em, final int chunkCount) {
+    private void report(final int em) {
+        final int chunkCount = senders.length;
         final long version = ++versions[em];
         final int segments = SEGMENTS + (int) (version & 1);
         local.require(local.reportBegin(ems[em], version));

@@ -1,16 +1,15 @@
-package io.stowage.bench.space;
+package io.stowage.bench.micro;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Checks that the benchmarked space operations leave the engine consistent. */
 class SpaceFixtureTest {
-    @ParameterizedTest
-    @EnumSource(Touch.class)
-    void shouldLeaveNothingReservedBehind(final Touch touch) {
-        try (SpaceFixture fixture = new SpaceFixture(100, touch)) {
+    @Test
+    void shouldLeaveNothingReservedBehind() {
+        try (SpaceFixture fixture = new SpaceFixture(100)) {
             final long hash = fixture.engine().stateHash();
             for (int i = 0; i < 200; i++) {
                 final int pair = fixture.next();
@@ -31,10 +30,9 @@ class SpaceFixtureTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(Touch.class)
-    void shouldKeepEveryRowWholeForManyPasses(final Touch touch) {
-        try (SpaceFixture fixture = new SpaceFixture(100, touch)) {
+    @Test
+    void shouldKeepEveryRowWholeForManyPasses() {
+        try (SpaceFixture fixture = new SpaceFixture(100)) {
             for (int i = 0; i < 3 * SpaceFixture.EMS * 100; i++) {
                 fixture.delta();
             }
@@ -42,11 +40,18 @@ class SpaceFixtureTest {
                 final int pair = fixture.next();
                 fixture.becomeThin(pair);
                 fixture.becomeThick(pair);
-                fixture.keepAlive();
                 fixture.report();
-                assertThat(fixture.view()).isPositive();
             }
             fixture.engine().verify();
+        }
+    }
+
+    /** The production checklist gives this size. */
+    @Test
+    @Tag("slow")
+    void shouldNeedAbout210MibForTenThousandChunks() {
+        try (SpaceFixture fixture = new SpaceFixture(10_000)) {
+            assertThat(fixture.engine().memoryBytes() >> 20).isBetween(190L, 230L);
         }
     }
 }

@@ -1,8 +1,8 @@
-package io.stowage.bench.space;
+package io.stowage.bench.micro;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
@@ -16,8 +16,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Times each space accounting update and query as a whole command, from encoding to reply. Reservations name a
- * preferred chunk that accepts them, so the cost of choosing a chunk is excluded.
+ * Times an extent manager's updates of the space accounting, each as a whole command from encoding to reply. They visit
+ * the chunks in random order. Reservations name a preferred chunk that accepts them, so the choice of a chunk is excluded.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -26,44 +26,31 @@ public class SpaceBenchmark {
 
     public SpaceBenchmark() {}
 
-    /** A small and a large cluster in one JVM. Iterations alternate between them, so noise affects both equally. */
+    /** JMH state with an engine in which 64 extent managers have reported on every chunk. */
     @State(Scope.Thread)
     public static class Cluster {
-        /** The chunk counts of the small and the large cluster. */
-        @Param("100x10000")
-        public String sizes = "";
+        /** The number of chunks in the cluster. */
+        @Param({"100", "1000", "10000"})
+        public int chunks;
 
-        /** Selects the chunks that commands access. */
-        @Param({"SAME", "ALL"})
-        public Touch touch = Touch.SAME;
-
-        private final List<SpaceFixture> fixtures = new ArrayList<>();
-        private int turn = -1;
+        private @Nullable SpaceFixture fixture;
 
         public Cluster() {}
 
-        /** Builds both clusters. */
+        /** Builds the cluster. */
         @Setup(Level.Trial)
         public void build() {
-            for (final String size : sizes.split("x", -1)) {
-                fixtures.add(new SpaceFixture(Integer.parseInt(size), touch));
-            }
+            fixture = new SpaceFixture(chunks);
         }
 
-        /** Switches to the other cluster, starting with the small one. */
-        @Setup(Level.Iteration)
-        public void takeTurns() {
-            turn = (turn + 1) % fixtures.size();
-        }
-
-        /** Frees the engines' memory. */
+        /** Frees the engine's memory. */
         @TearDown(Level.Trial)
         public void close() {
-            fixtures.forEach(SpaceFixture::close);
+            fixture().close();
         }
 
         final SpaceFixture fixture() {
-            return fixtures.get(turn);
+            return Objects.requireNonNull(fixture);
         }
     }
 
@@ -87,20 +74,6 @@ public class SpaceBenchmark {
         }
     }
 
-    /** State for timing thick reservations, which are freed between invocations. */
-    @State(Scope.Thread)
-    public static class ThickReserved extends Burst {
-        public ThickReserved() {}
-
-        /** Frees the reservations that the last benchmark invocation made. */
-        @TearDown(Level.Invocation)
-        public void giveBack() {
-            for (int i = 0; i < BURST; i++) {
-                fixture().free(pair(i), SpaceFixture.THICK);
-            }
-        }
-    }
-
     /** State for timing thin reservations, which are freed between invocations. */
     @State(Scope.Thread)
     public static class ThinReserved extends Burst {
@@ -111,20 +84,6 @@ public class SpaceBenchmark {
         public void giveBack() {
             for (int i = 0; i < BURST; i++) {
                 fixture().free(pair(i), SpaceFixture.THIN);
-            }
-        }
-    }
-
-    /** State for timing frees of reservations that are made between invocations. */
-    @State(Scope.Thread)
-    public static class GivenBack extends Burst {
-        public GivenBack() {}
-
-        /** Makes the reservations that the next benchmark invocation frees. */
-        @Setup(Level.Invocation)
-        public void reserve() {
-            for (int i = 0; i < BURST; i++) {
-                fixture().reserve(next(i), SpaceFixture.THICK);
             }
         }
     }
@@ -173,44 +132,12 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Queries a chunk's space, and returns its free bytes. */
-    @Benchmark
-    public long view(final Cluster cluster) {
-        return cluster.fixture().view();
-    }
-
-    /**
-     * Sends a chunk's keepalive with changed usage for both tiers, and returns the log position (fence) from the reply.
-     */
-    @Benchmark
-    public long keepAlive(final Cluster cluster) {
-        return cluster.fixture().keepAlive();
-    }
-
-    /** Reserves one thick segment per operation. */
-    @Benchmark
-    @OperationsPerInvocation(BURST)
-    public void reserveThick(final ThickReserved burst) {
-        for (int i = 0; i < BURST; i++) {
-            burst.fixture().reserve(burst.next(i), SpaceFixture.THICK);
-        }
-    }
-
     /** Reserves one thin segment per operation. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void reserveThin(final ThinReserved burst) {
         for (int i = 0; i < BURST; i++) {
             burst.fixture().reserve(burst.next(i), SpaceFixture.THIN);
-        }
-    }
-
-    /** Frees one segment per operation. */
-    @Benchmark
-    @OperationsPerInvocation(BURST)
-    public void free(final GivenBack burst) {
-        for (int i = 0; i < BURST; i++) {
-            burst.fixture().free(burst.pair(i), SpaceFixture.THICK);
         }
     }
 
@@ -247,7 +174,7 @@ public class SpaceBenchmark {
         }
     }
 
-    /** Sends a full space report. {@link SpaceReport} shows its time per row. */
+    /** Sends a full space report, which has two rows for each chunk. */
     @Benchmark
     public void report(final Cluster cluster) {
         cluster.fixture().report();
