@@ -30,6 +30,10 @@ jobs:
         # The actions look below HOME, but Java takes the home directory from the user database.
         run: mkdir -p "$HOME/.m2" && ln -s "$HOME/.m2" /root/.m2
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # a test takes the last release's manual from the history
+      - name: Let Git read the checkout, which belongs to the runner's user
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: mamba-org/setup-micromamba@v3
       - uses: actions/cache@v6
         with:

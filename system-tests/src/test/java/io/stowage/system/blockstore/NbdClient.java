@@ -10,7 +10,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 
 /** A connection to one volume. An NBD error fails the test, and a lost connection throws an {@link IOException}. */
-final class NbdClient implements AutoCloseable {
+public final class NbdClient implements AutoCloseable {
     private static final int GREETING_BYTES = 18;
     private static final long OPTION_MAGIC = 0x49484156454F5054L;
     private static final int REQUEST_MAGIC = 0x25609513;
@@ -24,7 +24,7 @@ final class NbdClient implements AutoCloseable {
     private final DataInputStream in;
     private final DataOutputStream out;
 
-    NbdClient(final int port, final String volume) throws IOException {
+    public NbdClient(final int port, final String volume) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         in = new DataInputStream(socket.getInputStream());
@@ -49,14 +49,14 @@ final class NbdClient implements AutoCloseable {
         }
     }
 
-    byte[] read(final long offset, final int length) throws IOException {
+    public byte[] read(final long offset, final int length) throws IOException {
         request(CMD_READ, offset, length, new byte[0]);
         final byte[] data = new byte[length];
         in.readFully(data);
         return data;
     }
 
-    void write(final long offset, final byte[] data) throws IOException {
+    public void write(final long offset, final byte[] data) throws IOException {
         request(CMD_WRITE, offset, data.length, data);
     }
 

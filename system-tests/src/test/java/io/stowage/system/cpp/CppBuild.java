@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param directory the test's own directory, for the installed copy and the example.
  */
-record CppBuild(Path directory) {
+public record CppBuild(Path directory) {
     private static final Path SOURCES = Path.of("..", "cpp").toAbsolutePath();
 
     /** CMake reads the compiler and its flags only once, so each combination has its own build. */
@@ -36,7 +36,7 @@ record CppBuild(Path directory) {
     /**
      * Builds the targets, and fails on a compiler warning. Honours {@code CXXFLAGS}, for example to enable sanitizers.
      */
-    CppBuild make(final String... targets) throws IOException {
+    public CppBuild make(final String... targets) throws IOException {
         Subprocess.assumeInstalled("cmake", "make", "c++");
         Files.createDirectories(SHARED);
         // Each library is one translation unit, so that the large headers are read once.
@@ -65,7 +65,7 @@ record CppBuild(Path directory) {
     }
 
     /** Installs the libraries, which must have been built, and returns the prefix. */
-    Path install() throws IOException {
+    public Path install() throws IOException {
         final Path prefix = directory.resolve("installed");
         runLocked("cmake", "--install", SHARED.toString(), "--prefix", prefix.toString());
         return prefix;
@@ -82,7 +82,7 @@ record CppBuild(Path directory) {
     }
 
     /** Runs a command in the test's directory, asserts that it succeeds, and returns its output. */
-    String run(final String... command) throws IOException {
+    public String run(final String... command) throws IOException {
         return Subprocess.of(command).in(directory).runChecked();
     }
 

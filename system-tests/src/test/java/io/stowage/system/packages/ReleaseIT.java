@@ -133,7 +133,7 @@ class ReleaseIT {
         try (TutorialProject project =
                 new TutorialProject(scratch.resolve("tutorial.md"), scratch.resolve("project"))) {
             project.buildAndTest(ROOT.resolve("mvnw"), release.resolve("repository"));
-            project.runOnJava21(launcher);
+            project.run(launcher);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.stowage.system.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stowage.faults.FreePorts;
 import io.stowage.faults.Subprocess;
@@ -25,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The project of a reader who copies the files from the tutorial's text, and follows its steps. */
-final class TutorialProject implements AutoCloseable {
+public final class TutorialProject implements AutoCloseable {
     private static final Pattern FILE = Pattern.compile("`([\\w/.]+)`:\n\n```\\w+\n(.*?)```", Pattern.DOTALL);
     private static final int TIMEOUT_SECONDS = 300;
 
@@ -33,7 +32,7 @@ final class TutorialProject implements AutoCloseable {
     private final Path directory;
     private final String page;
 
-    TutorialProject(final Path tutorial, final Path directory) throws IOException {
+    public TutorialProject(final Path tutorial, final Path directory) throws IOException {
         this.directory = directory;
         page = Files.readString(tutorial);
         for (final Matcher file = FILE.matcher(page); file.find(); ) {
@@ -76,11 +75,7 @@ final class TutorialProject implements AutoCloseable {
     }
 
     /** Stores a text, loses a disk, and reads the text again after the rebuild, a kill and the loss of the table. */
-    void runOnJava21(final String launcher) throws Exception {
-        assumeTrue(
-                System.getenv("JAVA21_HOME") != null,
-                "JAVA21_HOME is not set, so the tutorial was only built and tested");
-        assertThat(java("-version").runChecked()).contains("version \"21");
+    public void run(final String launcher) throws Exception {
         final int port = FreePorts.inARow(2);
         final String channel = "aeron:udp?endpoint=localhost:" + port;
         start(
@@ -152,7 +147,7 @@ final class TutorialProject implements AutoCloseable {
         return Subprocess.of(
                         "sh",
                         "-c",
-                        line("run()").replace("{ java", "{ exec \"$JAVA21_HOME/bin/java\"") + "; run \"$@\"",
+                        line("run()").replace("{ java", "{ exec '" + Subprocess.JAVA + "'") + "; run \"$@\"",
                         "sh")
                 .arguments(arguments)
                 .in(directory)

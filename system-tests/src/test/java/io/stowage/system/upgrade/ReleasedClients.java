@@ -18,11 +18,10 @@ import java.security.KeyStore;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The last release's clients of a cluster from {@link MemberFleet#secure}: an agent, the command line, and a program
- * whose daemons and extent managers write over TLS.
+ * of daemons and extent managers that allocate and free space.
  */
 final class ReleasedClients implements AutoCloseable {
     private static final String SEED = "4711";
@@ -34,7 +33,9 @@ final class ReleasedClients implements AutoCloseable {
     private final FleetProcess fleet;
     private final ServerProcess agent;
 
-    ReleasedClients(final MemberFleet members, final Path scratch) throws IOException, GeneralSecurityException {
+    /** Starts the agent and the program on a channel. The command line always uses TLS. */
+    ReleasedClients(final MemberFleet members, final String channel, final Path scratch)
+            throws IOException, GeneralSecurityException {
         this.members = members;
         released = FleetProcess.released(scratch.resolve("classes"));
         members.awaitCaughtUp();
@@ -43,13 +44,14 @@ final class ReleasedClients implements AutoCloseable {
         fleet = FleetProcess.start(
                 trustTheCluster(scratch.resolve("trusted.p12")),
                 released,
-                members.tlsChannel(),
+                channel,
                 SEED,
                 members.directory(0).resolve("secrets").toString());
         agent = ServerProcess.start(
                 released,
                 "agent",
                 "--dir=" + members.root().resolve("clients/agent"),
+                "--connect=" + channel,
                 "--timeout=60",
                 "--pool=spare",
                 "--data-ip=" + AGENT_NODE,
@@ -82,7 +84,6 @@ final class ReleasedClients implements AutoCloseable {
     /** Has the extent managers compare the cluster's accounting with their tables, and returns their summary. */
     String finish() {
         // They would count the agent's chunk as a difference.
-        agent.stop();
         command("node", "remove", AGENT_NODE, "--yes");
         return fleet.finish();
     }
@@ -93,8 +94,10 @@ final class ReleasedClients implements AutoCloseable {
     }
 
     private long lastKeepAlive() {
-        final JsonNode chunk = Cli.parse(command("chunk", "list", "--pool=spare", "--json"));
-        return chunk.required("lastKeepAlive").longValue();
+        return Cli.parse(command("chunk", "list", "--pool=spare", "--json"))
+                .required(0)
+                .required("lastKeepAlive")
+                .longValue();
     }
 
     private String command(final String... words) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +31,7 @@ class SecureRollingUpgradeIT {
     @Test
     void shouldRaiseTheLevelAfterTheLastMember() throws IOException, GeneralSecurityException {
         try (MemberFleet members = start(versions.released());
-                ReleasedClients clients = new ReleasedClients(members, scratch)) {
+                ReleasedClients clients = new ReleasedClients(members, members.tlsChannel(), scratch)) {
             assertThat(clients.featureLevel()).isEqualTo(ReleasedProgram.FEATURE_LEVEL);
 
             finishUpgrade(members, clients);
@@ -39,19 +40,23 @@ class SecureRollingUpgradeIT {
 
     @Test
     void shouldHoldTheLevelOfTheRelease() throws IOException, GeneralSecurityException {
-        upgradeInTwoStages(versions.released(), ReleasedProgram.FEATURE_LEVEL);
+        upgradeInTwoStages(versions.released(), ReleasedProgram.FEATURE_LEVEL, MemberFleet::tlsChannel);
     }
 
-    /** The release starts a new cluster at level 1 if its members hold the level. */
+    /**
+     * The release starts a new cluster at level 1 if its members hold the level. At that level, a cluster serves chunks
+     * only over Aeron.
+     */
     @Test
     void shouldHoldALevelThatTheReleaseHasHeld() throws IOException, GeneralSecurityException {
-        upgradeInTwoStages(versions.released().with(UpgradeLevelMode.HOLD.setting()), 1);
+        upgradeInTwoStages(versions.released().with(UpgradeLevelMode.HOLD.setting()), 1, MemberFleet::channel);
     }
 
-    private void upgradeInTwoStages(final Program released, final int level)
+    private void upgradeInTwoStages(
+            final Program released, final int level, final Function<MemberFleet, String> channel)
             throws IOException, GeneralSecurityException {
         try (MemberFleet members = start(released);
-                ReleasedClients clients = new ReleasedClients(members, scratch)) {
+                ReleasedClients clients = new ReleasedClients(members, channel.apply(members), scratch)) {
             rollTo(versions.held(), members, clients);
             assertThat(clients.featureLevel()).isEqualTo(level);
 

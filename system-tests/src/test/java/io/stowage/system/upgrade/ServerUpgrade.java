@@ -1,9 +1,16 @@
 package io.stowage.system.upgrade;
 
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ServerProcess;
+import io.stowage.system.load.FaultClients;
 import io.stowage.system.standalone.CrashCampaign;
 import io.stowage.system.standalone.Fault;
 import io.stowage.system.standalone.FaultCounts;
+import io.stowage.tools.Cli;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -36,8 +43,31 @@ public final class ServerUpgrade {
         final FaultCounts counts = new CrashCampaign(
                         fault, "process", seed, progress, new ServerUpgrade(versions, kills)::program)
                 .run(kills);
+        raiseLevel(versions.current(), fault.directory());
         versions.requireRollbackRefused(fault.directory());
         return counts;
+    }
+
+    /** A server watches for outdated clients before it raises the level, and a round may be shorter than that. */
+    private static void raiseLevel(final Program current, final Path directory) {
+        try (ServerProcess server = ServerProcess.serve(current.small("session.timeout=10s"), directory, 0)) {
+            server.awaitServing();
+            final long deadlineNs = System.nanoTime() + FaultClients.TIMEOUT_NS;
+            while (level(directory) < FeatureLevel.NEWEST) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw new AssertionError("the feature level does not rise: " + server.outputSoFar());
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+            }
+            server.stop();
+        }
+    }
+
+    private static int level(final Path directory) {
+        return Cli.run("status", "--json", "--timeout=60", "--dir=" + directory)
+                .json()
+                .get("level")
+                .intValue();
     }
 
     private Program program(final int round) {

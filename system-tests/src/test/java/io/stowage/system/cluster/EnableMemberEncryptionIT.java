@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Turns on the encryption between members by rolling restarts under load, as the manual describes. */
 @Tag("long")
 @Timeout(1_200)
-class EnableEncryptionIT {
+class EnableMemberEncryptionIT {
     private static final int MAX_ROUNDS = 300;
 
     @TempDir
