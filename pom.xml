@@ -52,9 +52,6 @@
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
-    <!-- The oldest Java for the modules that applications run. -->
-    <sdk.java.release>21</sdk.java.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Tests with these tags have profiles of their own. -->
     <stowage.excluded.tests>slow,long</stowage.excluded.tests>
@@ -475,7 +472,6 @@
             <failOnWarnings>true</failOnWarnings>
             <notimestamp>true</notimestamp>
             <quiet>true</quiet>
-            <legacyMode>true</legacyMode>
             <detectOfflineLinks>false</detectOfflineLinks>
             <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             <tags>
@@ -514,6 +510,7 @@
           <configuration>
             <argLine>@{argLine} ${stowage.jvm.flags} ${tests.flags} -Dtests.long=${tests.long}</argLine>
             <forkCount>${tests.forks}</forkCount>
+            <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedGroups>${stowage.excluded.tests}</excludedGroups>
@@ -615,6 +612,15 @@
             <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution>
+            <!-- Tests use the SDK's internal packages, so they are compiled and run on the class path. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
 
       <plugin>
@@ -640,6 +646,7 @@
         <configuration>
           <argLine>@{argLine} ${stowage.jvm.flags} ${tests.flags} -Dtests.long=${tests.long} -Dagrona.strict.alignment.checks=true</argLine>
           <forkCount>${tests.forks}</forkCount>
+          <useModulePath>false</useModulePath>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <excludedGroups>${stowage.excluded.tests}</excludedGroups>

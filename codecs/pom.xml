@@ -17,7 +17,6 @@
     <schema.file>${project.basedir}/src/main/resources/io/stowage/codecs/stowage-schema.xml</schema.file>
     <!-- CMake and .ci/lint name directories of their own. -->
     <cpp.codecs.directory>${project.build.directory}/cpp</cpp.codecs.directory>
-    <maven.compiler.release>${sdk.java.release}</maven.compiler.release>
   </properties>
 
   <dependencies>
@@ -53,23 +52,12 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The name that Java derived from the file names of the first releases. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>stowage.codecs</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-      <plugin>
         <!-- Most of the code is generated, with incomplete comments. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <doclint>none</doclint>
+          <excludePackageNames>io.stowage.codecs.wire</excludePackageNames>
           <skip>false</skip>
           <noindex>true</noindex>
           <use>false</use>

@@ -58,6 +58,7 @@
         <configuration>
           <!-- The comments describe parameters and results in their text. -->
           <doclint>all,-missing</doclint>
+          <legacyMode>true</legacyMode>
         </configuration>
       </plugin>
     </plugins>

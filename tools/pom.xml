@@ -103,6 +103,89 @@
     </resources>
     <plugins>
       <plugin>
+        <!-- The Javadoc of all the SDK's modules, for the tarball. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sdk</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>javadoc-no-fork</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <doctitle>Stowage SDK ${project.version}</doctitle>
+              <windowtitle>Stowage SDK ${project.version}</windowtitle>
+              <!-- The modules check their own comments. -->
+              <doclint>none</doclint>
+              <legacyMode>true</legacyMode>
+              <sourcepath>${project.basedir}/../client/src/main/java:${project.basedir}/../client/sqlite/src/main/java:${project.basedir}/../client/postgres/src/main/java:${project.basedir}/../tools/agent/src/main/java:${project.basedir}/../codecs/target/generated-sources/sbe</sourcepath>
+              <sourceFileIncludes>
+                <include>io/stowage/client/**/*.java</include>
+                <include>io/stowage/sqlite/*.java</include>
+                <include>io/stowage/postgres/*.java</include>
+                <include>io/stowage/agent/ChunkDirectory.java</include>
+                <!-- The enums in the signatures of the classes above. -->
+                <include>io/stowage/codecs/AdminState.java</include>
+                <include>io/stowage/codecs/BooleanType.java</include>
+                <include>io/stowage/codecs/CommandKind.java</include>
+                <include>io/stowage/codecs/ConfigKey.java</include>
+                <include>io/stowage/codecs/DiskFault.java</include>
+                <include>io/stowage/codecs/DrainMode.java</include>
+                <include>io/stowage/codecs/Health.java</include>
+                <include>io/stowage/codecs/Isolation.java</include>
+                <include>io/stowage/codecs/MemberAction.java</include>
+                <include>io/stowage/codecs/MigrateStrategy.java</include>
+                <include>io/stowage/codecs/Priority.java</include>
+                <include>io/stowage/codecs/Provision.java</include>
+                <include>io/stowage/codecs/Purpose.java</include>
+                <include>io/stowage/codecs/Reason.java</include>
+                <include>io/stowage/codecs/RebuildLimit.java</include>
+                <include>io/stowage/codecs/RepositionKind.java</include>
+                <include>io/stowage/codecs/ResultCode.java</include>
+                <include>io/stowage/codecs/RevocationKind.java</include>
+                <include>io/stowage/codecs/Role.java</include>
+                <include>io/stowage/codecs/StopAnswer.java</include>
+                <include>io/stowage/codecs/StopBasis.java</include>
+                <include>io/stowage/codecs/StopMode.java</include>
+                <include>io/stowage/codecs/SurvivalRule.java</include>
+                <include>io/stowage/codecs/Tier.java</include>
+              </sourceFileIncludes>
+              <sourceFileExcludes>
+                <exclude>**/internal/**</exclude>
+              </sourceFileExcludes>
+              <additionalDependencies>
+                <additionalDependency>
+                  <groupId>org.xerial</groupId>
+                  <artifactId>sqlite-jdbc</artifactId>
+                  <version>${sqlite-jdbc.version}</version>
+                </additionalDependency>
+                <additionalDependency>
+                  <groupId>org.postgresql</groupId>
+                  <artifactId>postgresql</artifactId>
+                  <version>${postgresql.version}</version>
+                </additionalDependency>
+              </additionalDependencies>
+              <groups>
+                <group>
+                  <title>Main packages</title>
+                  <packages>io.stowage.client:io.stowage.client.keeper:io.stowage.client.chunk:io.stowage.client.blocking:io.stowage.agent:io.stowage.codecs</packages>
+                </group>
+                <group>
+                  <title>Extent tables</title>
+                  <packages>io.stowage.client.sql:io.stowage.sqlite:io.stowage.postgres</packages>
+                </group>
+                <group>
+                  <title>Below the keeper</title>
+                  <packages>io.stowage.client.space:io.stowage.client.frame</packages>
+                </group>
+              </groups>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -58,15 +58,12 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: |
-            21
-            25
+          java-version: 25
           cache: maven
       - uses: mamba-org/setup-micromamba@v3
       - name: Install the programs that the tests need
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          echo "JAVA21_HOME=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
           .ci/run --install-only
       - name: Install libFuzzer for the C++ target
         run: |

@@ -15,7 +15,6 @@
   <description>A durable extent table for the SDK, stored in PostgreSQL, with failover to a standby.</description>
 
   <properties>
-    <maven.compiler.release>${sdk.java.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
@@ -61,17 +60,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>stowage.postgres</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>

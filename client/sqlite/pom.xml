@@ -15,7 +15,6 @@
   <description>A durable extent table for the SDK, stored in SQLite.</description>
 
   <properties>
-    <maven.compiler.release>${sdk.java.release}</maven.compiler.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
@@ -40,20 +39,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>stowage.sqlite</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

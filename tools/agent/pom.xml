@@ -51,6 +51,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
+          <legacyMode>true</legacyMode>
           <sourceFileIncludes>
             <include>**/ChunkDirectory.java</include>
           </sourceFileIncludes>

@@ -116,7 +116,7 @@
       <outputDirectory>docs</outputDirectory>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../client/target/reports/apidocs</directory>
+      <directory>${project.build.directory}/reports/apidocs</directory>
       <outputDirectory>docs/javadoc</outputDirectory>
     </fileSet>
     <fileSet>

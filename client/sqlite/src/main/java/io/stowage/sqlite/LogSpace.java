@@ -137,7 +137,7 @@ final class LogSpace {
     /** The last connection to close deletes the log. If that was another's, the reserve stays for the next start. */
     void onClosed() {
         if (Files.notExists(files.log())) {
-            final boolean unused = files.reserve().toFile().delete();
+            final boolean _ = files.reserve().toFile().delete();
         }
     }
 

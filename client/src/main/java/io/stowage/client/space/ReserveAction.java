@@ -23,10 +23,6 @@ public enum ReserveAction {
     /** The application cannot handle the reply now. A later poll delivers it again, before any subsequent frame. */
     RETRY,
 
-    /**
-     * Holds the locations as prefetched placements. Only the keeper can use or release those, so do not return this.
-     *
-     * @hidden
-     */
+    /** Holds the locations as prefetched placements. Only the keeper can use or release those, so do not return this. */
     PREFETCH
 }

@@ -62,11 +62,7 @@ public abstract class SqlExtentTable implements ExtentTable, Closeable {
     private Function<Extent, ExtentPolicy> policies = extent -> ExtentPolicy.NONE;
     private List<String> movedTo = List.of();
 
-    /**
-     * Loads the table, and closes the database if that fails. Only the modules of the two tables extend this class.
-     *
-     * @hidden
-     */
+    /** Loads the table, and closes the database if that fails. Only the modules of the two tables extend this class. */
     @SuppressWarnings({"doclint:missing", "exports"})
     protected SqlExtentTable(final SqlDatabase database, final int rememberedDeletions) throws IOException {
         this.database = database;

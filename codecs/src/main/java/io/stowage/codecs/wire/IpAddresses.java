@@ -4,7 +4,6 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +15,6 @@ public final class IpAddresses {
 
     private static final int IPV4_MULTICAST = 224;
     private static final int IPV6_MULTICAST = 0xFF;
-    private static final int MAX_IPV4_LENGTH = 15;
-    private static final Pattern IPV4_PARTS = Pattern.compile("[0-9]+(\\.[0-9]+){0,3}");
 
     private IpAddresses() {}
 
@@ -50,37 +47,13 @@ public final class IpAddresses {
         return new Words(buffer.getLong(), buffer.getLong());
     }
 
-    /**
-     * Parses the same literal addresses as {@code InetAddress.ofLiteral}, which Java 21 does not have.
-     *
-     * @return the address, or null if the text is anything else, such as a host name.
-     */
+    /** Returns a literal address, or null if the text is anything else, such as a host name. */
     public static @Nullable InetAddress literal(final String text) {
         try {
-            if (text.indexOf(':') >= 0) {
-                // Text in brackets is parsed as IPv6, and never looked up.
-                return InetAddress.getByName(text.startsWith("[") ? text : "[" + text + "]");
-            }
-            return text.length() <= MAX_IPV4_LENGTH && IPV4_PARTS.matcher(text).matches() ? ipv4(text) : null;
-        } catch (final UnknownHostException malformed) {
+            return InetAddress.ofLiteral(text);
+        } catch (final IllegalArgumentException _) {
             return null;
         }
-    }
-
-    /** Parses up to four decimal parts. Each is one byte, except that the last fills the remaining bytes. */
-    private static @Nullable InetAddress ipv4(final String text) throws UnknownHostException {
-        final String[] parts = text.split("\\.", -1);
-        long address = 0;
-        for (int i = 0; i < parts.length; i++) {
-            final int bits = i < parts.length - 1 ? Byte.SIZE : Integer.SIZE - i * Byte.SIZE;
-            final long part = Long.parseLong(parts[i]);
-            if (part >>> bits != 0) {
-                return null;
-            }
-            address = (address << bits) | part;
-        }
-        return InetAddress.getByAddress(
-                ByteBuffer.allocate(4).putInt((int) address).array());
     }
 
     private static IllegalArgumentException notAnAddress(final String text) {

@@ -92,11 +92,12 @@ class ReleaseIT {
                 .contains("<url>" + URL + "</url>", "<scm ", "<licenses>", "<developers>")
                 .doesNotContain("SNAPSHOT");
         try (ZipFile javadoc = new ZipFile(artifact("client", "-javadoc.jar").toFile())) {
-            assertThat(javadoc.getInputStream(javadoc.getEntry("index.html")))
+            assertThat(javadoc.getInputStream(javadoc.getEntry("stowage.client/module-summary.html")))
                     .asString(StandardCharsets.UTF_8)
                     .containsSubsequence("ExtentKeeper", "ChunkClient", "BlockingOperator");
-            assertThat(javadoc.getEntry("io/stowage/client/ChunkClient.html")).isNotNull();
-            assertThat(javadoc.getEntry("io/stowage/client/RollCall.html")).isNull();
+            assertThat(javadoc.getEntry("stowage.client/io/stowage/client/ChunkClient.html"))
+                    .isNotNull();
+            assertThat(javadoc.stream()).noneMatch(entry -> entry.getName().contains("/internal/"));
         }
     }
 

@@ -7,6 +7,7 @@ import io.stowage.tools.cli.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,8 +40,16 @@ class TarballIT {
 
     @Test
     void shouldContainTheSdkJavadoc() {
-        assertThat(root.resolve("docs/javadoc/io/stowage/client/keeper/ExtentKeeper.html"))
-                .exists();
+        final Path pages = root.resolve("docs/javadoc/io/stowage");
+
+        assertThat(List.of(
+                        "client/keeper/ExtentKeeper",
+                        "sqlite/SqliteExtentTable",
+                        "postgres/PostgresExtentTable",
+                        "agent/ChunkDirectory",
+                        "codecs/Tier"))
+                .allSatisfy(type -> assertThat(pages.resolve(type + ".html")).exists());
+        assertThat(root.resolve("docs/javadoc/element-list")).content().doesNotContain("internal");
     }
 
     @Test

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Keeps the tutorial in step with the code between the runs of {@link ReleaseIT}. */
 class TutorialTest {
     @Test
-    void shouldCompileForJava21AndLeaveTheRulesOfAWriteToTheSdk(@TempDir final Path directory) throws IOException {
+    void shouldCompileAndLeaveTheRulesOfAWriteToTheSdk(@TempDir final Path directory) throws IOException {
         new TutorialProject(Path.of("../docs/coding/tutorial.md"), directory).close();
         final List<String> arguments =
-                new ArrayList<>(List.of("--release", "21", "-proc:none", "-cp", System.getProperty("java.class.path")));
+                new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
         try (Stream<Path> files = Files.walk(directory.resolve("src"))) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 arguments.add(file.toString());
@@ -36,6 +36,12 @@ class TutorialTest {
                 ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
 
         assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
-        assertThat(directory.resolve("pom.xml")).content().contains("<stowage.version>" + Version.text() + '<');
+        assertThat(directory.resolve("pom.xml"))
+                .content()
+                .contains(
+                        "<stowage.version>" + Version.text() + '<',
+                        "<maven.compiler.release>25<",
+                        "junit-jupiter</artifactId><version>"
+                                + Test.class.getPackage().getImplementationVersion() + '<');
     }
 }

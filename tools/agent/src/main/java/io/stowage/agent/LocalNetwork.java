@@ -1,5 +1,6 @@
 package io.stowage.agent;
 
+import io.stowage.codecs.wire.IpAddresses;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -89,11 +90,7 @@ final class LocalNetwork implements AddressChoice.Network {
     }
 
     private static Optional<InetAddress> literal(final String ip) {
-        try {
-            return Optional.of(InetAddress.ofLiteral(ip));
-        } catch (final IllegalArgumentException malformed) {
-            return Optional.empty();
-        }
+        return Optional.ofNullable(IpAddresses.literal(ip));
     }
 
     private static Optional<NetworkInterface> interfaceOf(final InetAddress address) {

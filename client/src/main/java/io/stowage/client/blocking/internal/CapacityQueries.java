@@ -10,6 +10,7 @@ import io.stowage.codecs.LayoutsQueryEncoder;
 import io.stowage.codecs.LayoutsReplyDecoder;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Queries about the usable space of pools. */
 @SuppressWarnings("doclint:missing")
@@ -105,8 +106,8 @@ public final class CapacityQueries {
         return rows.stream().map(row -> row.with(layouts)).toList();
     }
 
-    private <T> List<T> headroomRows(final Function<HeadroomReplyDecoder.RowsDecoder, T> reader) {
-        return listing(reader::apply, after -> {
+    private <T> List<T> headroomRows(final Function<HeadroomReplyDecoder.RowsDecoder, @Nullable T> reader) {
+        return listing(reader, after -> {
             final var reply =
                     sender.request(sender.begin(new HeadroomQueryEncoder()).after(after), new HeadroomReplyDecoder());
             return new Page<HeadroomReplyDecoder.RowsDecoder>(reply.next(), reply.rows());

@@ -179,7 +179,7 @@ public final class NameCache {
 
     /** Starts to look up a name that will be needed. */
     public void prefetch(final InetSocketAddress name) {
-        final var unused = lookUp(name);
+        final var _ = lookUp(name);
     }
 
     /**
@@ -219,7 +219,7 @@ public final class NameCache {
         if (Lookup.needsNameService(host)) {
             hasDnsNames = true;
         }
-        final var unused = entry.refresh();
+        final var _ = entry.refresh();
         return entry;
     }
 }

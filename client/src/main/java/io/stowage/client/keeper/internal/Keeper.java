@@ -565,7 +565,7 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
         allocations.cancel(id);
         final CompletableFuture<Void> deleted = new CompletableFuture<>();
         // A dependent stage would wrap the failure.
-        final CompletableFuture<?> unused = requests.submit(id, Purpose.DELETION, deletion(protocol, nowNs), null)
+        final CompletableFuture<?> _ = requests.submit(id, Purpose.DELETION, deletion(protocol, nowNs), null)
                 .handle((ignored, failure) ->
                         failure == null ? deleted.complete(null) : deleted.completeExceptionally(failure));
         return deleted;

@@ -80,7 +80,7 @@ public final class CallDispatcher {
             final Consumer<T> onDone,
             final Runnable onFailure) {
         final CallFailures.Pending pending = failures.onStart(kind, subject);
-        final CompletableFuture<?> unused = CompletableFuture.completedFuture(call)
+        final CompletableFuture<?> _ = CompletableFuture.completedFuture(call)
                 .thenCompose(Supplier::get)
                 .thenApply(result -> Objects.requireNonNull(result, "the future completed with null"))
                 .whenComplete((result, failure) -> completions.add(() -> {

@@ -170,7 +170,7 @@ public final class ReplicaAccess {
     void onBehind(final Extent asked, final Answer answer) {
         final Extent now = table.extentToRead(asked.id());
         if (now != null && now.kind().equals(asked.kind()) && Extents.isCurrentOn(now, answer.chunk())) {
-            final CompletableFuture<?> unused = markStale(asked.id(), answer);
+            final CompletableFuture<?> _ = markStale(asked.id(), answer);
         }
     }
 

@@ -219,7 +219,7 @@ final class TableCalls {
         final CompletableFuture<T> future = futureOf(call);
         final Pending<T> started = new Pending<>(kind, subject, nowNs, future, answer);
         final boolean isDone = future.isDone();
-        final CompletableFuture<?> unused = future.handle((result, failure) -> {
+        final CompletableFuture<?> _ = future.handle((result, failure) -> {
             started.result = result;
             started.failure = causeOf(failure);
             return isDone || answered.add(started);

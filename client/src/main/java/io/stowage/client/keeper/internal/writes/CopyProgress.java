@@ -360,7 +360,7 @@ public final class CopyProgress implements ApiFactory.CopyControl {
                 .thenCompose(Supplier::get)
                 .thenApply(value -> Objects.requireNonNull(value, "the future completed with null"));
         running.add(new Step<>(step, onDone));
-        final CompletableFuture<?> unused = step.whenComplete((value, error) -> waker.run());
+        final CompletableFuture<?> _ = step.whenComplete((value, error) -> waker.run());
     }
 
     private int finishSteps() {
