@@ -108,9 +108,9 @@
       <validValue name="NO_MOVERS" description="No extent manager that holds data is connected and accepts moves">8</validValue>
       <validValue name="CHUNKS_UNUSABLE" description="The source or destination chunks are unresponsive, isolated or report an error">9</validValue>
       <validValue name="TOPOLOGY_CHANGING" description="It starts when the topology has been unchanged for TOPOLOGY_STABLE_MS">10</validValue>
-      <validValue name="WAITS_FOR_RECOVERY" sinceVersion="4" description="Rebuilds in the pool come first. Clients before version 0.4 get STARTING">11</validValue>
-      <validValue name="WAITS_FOR_SPREAD" sinceVersion="4" description="Moves that repair poor spread come first. Clients before version 0.4 get STARTING">12</validValue>
-      <validValue name="WAITS_FOR_LOCALITY" sinceVersion="4" description="Moves that bring replicas to their volumes' nodes come first. Clients before version 0.4 get STARTING">13</validValue>
+      <validValue name="WAITS_FOR_RECOVERY" sinceVersion="4" description="Rebuilds in the pool come first">11</validValue>
+      <validValue name="WAITS_FOR_SPREAD" sinceVersion="4" description="Moves that repair poor spread come first">12</validValue>
+      <validValue name="WAITS_FOR_LOCALITY" sinceVersion="4" description="Moves that bring replicas to their volumes' nodes come first">13</validValue>
       <validValue name="TOO_FULL" sinceVersion="4" description="For locality only: the tier is so full that balance takes precedence">14</validValue>
     </enum>
     <enum name="BalanceRole" encodingType="uint8" sinceVersion="3" description="The role of a chunk in the balance plan">

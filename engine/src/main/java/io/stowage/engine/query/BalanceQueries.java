@@ -33,9 +33,6 @@ import java.util.function.IntPredicate;
  * which scans every chunk.
  */
 final class BalanceQueries {
-    /** The schema version that added the {@code WAITS_FOR_*} states. Older clients get STARTING instead. */
-    private static final int YIELDING_SINCE_VERSION = 4;
-
     private final Replies replies;
     private final SteeringTable steering;
     private final PlanTable plan;
@@ -112,7 +109,6 @@ final class BalanceQueries {
         targets.compute(pool, tier, isRemoving, nowMs);
         imbalance.measure(targets);
         final BalanceState state = rules.state(pool, tier, imbalance, nowMs);
-        final boolean knowsYielding = rebalanceQuery.actingVersion() >= YIELDING_SINCE_VERSION;
         final long movedBytes = pools.run(pool, tier, Run.MOVED_BYTES);
         final long leftBytes = state == BalanceState.EVEN ? 0 : imbalance.surplus() + imbalance.inFlightBytes();
         time.estimate(leftBytes, movedBytes, rules.runningMs(pool, tier), imbalance.rounds(), rules.tailMs());
@@ -133,7 +129,7 @@ final class BalanceQueries {
                 .boundChunks(imbalance.boundChunks())
                 .leftOutChunks(imbalance.leftOutChunks())
                 .tier(Tier.get((short) tier))
-                .state(knowsYielding || !BalanceRules.isYielding(state) ? state : BalanceState.STARTING);
+                .state(state);
     }
 
     void targets(final CommandContext query) {

@@ -19,15 +19,13 @@ public final class BallotBackoff {
     private static final long STABLE_MS = 10_000;
 
     private final long firstNs;
-    private final LongSupplier longestNs;
     private final LongSupplier flushNs;
     private long timeoutNs;
     private long lastSinceMs;
     private ElectionState last = ElectionState.INIT;
 
-    public BallotBackoff(final long firstNs, final LongSupplier longestNs, final LongSupplier flushNs) {
+    public BallotBackoff(final long firstNs, final LongSupplier flushNs) {
         this.firstNs = firstNs;
-        this.longestNs = longestNs;
         this.flushNs = flushNs;
         timeoutNs = firstNs;
     }
@@ -40,7 +38,7 @@ public final class BallotBackoff {
             }
             final long wantedNs = Math.max(
                     hasBallotFailed(step) ? 2 * timeoutNs : timeoutNs, FLUSHES_PER_BALLOT * flushNs.getAsLong());
-            timeoutNs = Math.max(firstNs, Math.min(wantedNs, longestNs.getAsLong()));
+            timeoutNs = Math.max(firstNs, Math.min(wantedNs, LONGEST_NS));
             last = step;
             lastSinceMs = nowMs;
         }

@@ -143,14 +143,10 @@ public final class TermGuard {
     }
 
     /**
-     * Rewrites the consensus messages of an incoming datagram in place: caps log positions from other terms, and
-     * triggers a pending step-down.
-     *
-     * @param leadersStepDown whether to also suppress announcements of leaders whose term precedes this member's vote.
-     *     False while a leader may run an earlier release, which would wait for this member forever instead of stepping
-     *     down.
+     * Rewrites the consensus messages of an incoming datagram in place: caps log positions from other terms,
+     * suppresses announcements of leaders whose term precedes this member's vote, and triggers a pending step-down.
      */
-    public void correct(final UnsafeBuffer datagram, final int length, final boolean leadersStepDown) {
+    public void correct(final UnsafeBuffer datagram, final int length) {
         int frame = 0;
         while (frame + DataHeaderFlyweight.HEADER_LENGTH < length) {
             final int frameLength = FrameDescriptor.frameLength(datagram, frame);
@@ -160,14 +156,13 @@ public final class TermGuard {
             final int header = frame + DataHeaderFlyweight.HEADER_LENGTH;
             final int bodyLength = frame + frameLength - header - MessageHeaderDecoder.ENCODED_LENGTH;
             if (bodyLength > 0 && FrameDescriptor.frameFlags(datagram, frame) == FrameDescriptor.UNFRAGMENTED) {
-                correctMessage(datagram, header, bodyLength, leadersStepDown);
+                correctMessage(datagram, header, bodyLength);
             }
             frame += BitUtil.align(frameLength, FrameDescriptor.FRAME_ALIGNMENT);
         }
     }
 
-    private void correctMessage(
-            final UnsafeBuffer buffer, final int header, final int bodyLength, final boolean leadersStepDown) {
+    private void correctMessage(final UnsafeBuffer buffer, final int header, final int bodyLength) {
         final int templateOffset = header + MessageHeaderDecoder.templateIdEncodingOffset();
         final int template = buffer.getShort(templateOffset, LITTLE_ENDIAN);
         final int body = header + MessageHeaderDecoder.ENCODED_LENGTH;
@@ -185,7 +180,6 @@ public final class TermGuard {
             stepDownIfDue(buffer, templateOffset, body);
         } else if (template == NewLeadershipTermDecoder.TEMPLATE_ID
                 && bodyLength >= NewLeadershipTermDecoder.BLOCK_LENGTH
-                && leadersStepDown
                 && buffer.getLong(body + NewLeadershipTermDecoder.leadershipTermIdEncodingOffset(), LITTLE_ENDIAN)
                         < oldestTermToFollow.get()) {
             buffer.putShort(templateOffset, IGNORED, LITTLE_ENDIAN);

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 class BallotBackoffTest {
     private long flushMs;
     private long nowMs;
-    private final BallotBackoff backoff =
-            new BallotBackoff(100_000_000, () -> BallotBackoff.LONGEST_NS, () -> flushMs * 1_000_000);
+    private final BallotBackoff backoff = new BallotBackoff(100_000_000, () -> flushMs * 1_000_000);
 
     @Test
     void shouldDoubleAfterEachLostBallotUpToTheLimit() {

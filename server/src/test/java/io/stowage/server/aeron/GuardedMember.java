@@ -18,8 +18,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The states of a member in which its {@link TermGuard} corrects different messages. */
 public enum GuardedMember {
-    /** A follower whose peers may run a release that sends no tag, and whose leaders never step down. */
-    AMONG_OLD_RELEASES,
     /** A follower that has voted in {@link #TERM}. */
     VOTER,
     LEADER,

@@ -33,7 +33,7 @@ public final class StateHashes {
 
     /**
      * A special log position in a state hash message, which announces that its sender has joined. No hash is taken
-     * there, and members of version 0.1 ignore the message.
+     * there.
      */
     private static final long JOINED = 0;
 
@@ -243,7 +243,7 @@ public final class StateHashes {
 
     /**
      * Returns whether the session authenticated as the given member. At feature level 1, sender 0 is also accepted,
-     * because members of version 0.1 send no ID.
+     * because the logs of version 0.1 have no ID there.
      */
     private boolean isAuthenticatedAs(final ClusterSession session, final int member) {
         return session.sender() == Secrets.senderOf(member)

@@ -65,7 +65,7 @@ public final class ElectionContext {
     }
 
     /**
-     * Returns the candidate timeout that members of any release allow for: one second, or the initial timeout if that is
+     * Returns the candidate timeout that the other waiting times allow for: one second, or the initial timeout if that is
      * longer. On slow machines, the backoff can exceed it.
      */
     public long longestCandidateTimeoutNs() {

@@ -124,7 +124,7 @@ public final class ChunkFeed implements RequestSink, JournalState {
 
     /**
      * On the leader, reads chunk requests and forwards them to the log; returns the work count. No chunk is served
-     * below feature level 2, where older members would not understand the log entries.
+     * below feature level 2, whose logs have no such entries.
      */
     public int work(final long nowNs) {
         if (!replies.isLeading() || !listener.hasDemand()) {

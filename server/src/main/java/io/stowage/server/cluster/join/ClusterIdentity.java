@@ -58,7 +58,7 @@ public record ClusterIdentity(UUID cluster, int restore, int origin) {
 
     /**
      * Returns the identity condensed into 64 bits, for the reserved value of an Aeron frame. It is never 0, because 0
-     * marks the untagged frames of earlier releases.
+     * marks a frame without a tag.
      */
     long tag() {
         final CRC32C hash = new CRC32C();

@@ -9,8 +9,8 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.stowage.codecs.wire.Protocol;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.Abstention;
+import io.stowage.server.aeron.ConsensusSenders;
 import io.stowage.server.aeron.TermGuard;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNameResolver;
@@ -24,11 +24,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards a member's consensus port: it drops the datagrams of other clusters, and answers queries for the member's state.
+ * Guards a member's consensus port: it drops the datagrams of other clusters, ignores members that are too old, and
+ * answers queries for the member's state.
  *
  * <p>Each datagram carries the sender's {@link ClusterIdentity#tag} in the reserved value of its first frame, which Aeron Cluster does
  * not use. This protects against mistakes, not against attackers.
@@ -43,6 +45,9 @@ final class ConsensusFilter implements DatagramFilter {
     private final MemberNameResolver names;
     private final TermGuard terms;
     private final MemberEncryption encryption;
+    private final MemberVersions versions;
+    private final IntPredicate isRefused;
+    private final IntPredicate isUntagged;
     private final Abstention abstention = new Abstention();
     private final SetupFlyweight outgoing = new SetupFlyweight();
 
@@ -51,8 +56,6 @@ final class ConsensusFilter implements DatagramFilter {
 
     /** The longest datagram of any stream that this member has sent. Old recordings keep their own limit. */
     volatile int mtuLength = Protocol.MTU_LENGTH;
-
-    private volatile boolean requiresTag;
 
     private record Sender(InetAddress address, long lastQueryNs) {}
 
@@ -68,6 +71,12 @@ final class ConsensusFilter implements DatagramFilter {
         this.port = members.member(own.get().member()).consensusPort();
         this.own = own;
         this.names = names;
+        versions = new MemberVersions(members, own.get().member());
+        isRefused = versions::isRefused;
+        isUntagged = member -> {
+            versions.onUntaggedMessage(member);
+            return true;
+        };
     }
 
     @Override
@@ -79,16 +88,12 @@ final class ConsensusFilter implements DatagramFilter {
         return abstention;
     }
 
-    TermGuard terms() {
-        return terms;
+    MemberVersions versions() {
+        return versions;
     }
 
-    /**
-     * Makes the filter drop consensus messages without a cluster identity tag if {@code level} is 5 or higher, where
-     * every legitimate member sends the tag.
-     */
-    void onFeatureLevel(final int level) {
-        requiresTag = level >= FeatureLevel.V0_5;
+    TermGuard terms() {
+        return terms;
     }
 
     /**
@@ -138,12 +143,19 @@ final class ConsensusFilter implements DatagramFilter {
             return true;
         }
         final long tag = datagram.getLong(DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN);
-        if (datagram.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN) == STREAM) {
-            terms.correct(datagram, length, requiresTag);
+        if (tag == 0 && isConsensusMessage(datagram, length)) {
+            // The datagram is dropped, but the operator needs to know who sent it.
+            ConsensusSenders.ignore(datagram, length, isUntagged);
+            return false;
         }
-        return tag == 0
-                ? !requiresTag || !isConsensusMessage(datagram, length)
-                : ClusterIdentity.tagsMatch(tag, own.tag());
+        if (tag != 0 && !ClusterIdentity.tagsMatch(tag, own.tag())) {
+            return false;
+        }
+        if (datagram.getInt(DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN) == STREAM) {
+            ConsensusSenders.ignore(datagram, length, isRefused);
+            terms.correct(datagram, length);
+        }
+        return true;
     }
 
     /**

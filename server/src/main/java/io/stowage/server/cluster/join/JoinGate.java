@@ -112,7 +112,7 @@ public final class JoinGate implements AutoCloseable {
                 ctx.elections().queryTimeoutNs() + ctx.elections().longestCandidateTimeoutNs(),
                 canCandidateHide() ? BallotBackoff.LONGEST_NS : 0);
         filter = new ConsensusFilter(ctx.members(), own, names, terms, encryption);
-        filter.onFeatureLevel(member.featureLevel());
+        filter.versions().onFeatureLevel(member.featureLevel());
     }
 
     /** Makes the member size its buffers and commands for the log that it has, whatever the setting says. */
@@ -170,6 +170,10 @@ public final class JoinGate implements AutoCloseable {
         return Objects.requireNonNull(watch).view();
     }
 
+    public MemberVersions versions() {
+        return filter.versions();
+    }
+
     public Abstention abstention() {
         return filter.abstention();
     }
@@ -206,7 +210,7 @@ public final class JoinGate implements AutoCloseable {
     }
 
     public void markForRepair() throws IOException {
-        files.markForRepair(member.featureLevel());
+        files.markForRepair();
     }
 
     public void markIntact() throws IOException {
@@ -242,7 +246,7 @@ public final class JoinGate implements AutoCloseable {
                 ? remainingNs
                 : Math.min(remainingNs, INTACT_MAJORITY_TIMEOUTS * shortestNs);
         final BallotBackoff ballots =
-                new BallotBackoff(ctx.elections().candidateTimeoutNs(), this::longestBallotNs, flushNs);
+                new BallotBackoff(ctx.elections().candidateTimeoutNs(), flushNs);
         return time -> {
             if (own.observe(module)) {
                 current.wake();
@@ -259,13 +263,6 @@ public final class JoinGate implements AutoCloseable {
     /** Returns whether a majority can confirm a leader to a voter while its candidate's ballot is still open. */
     private boolean canCandidateHide() {
         return ctx.members().size() >= 5;
-    }
-
-    /** Voters of earlier releases do not allow for long ballots. */
-    private long longestBallotNs() {
-        return canCandidateHide() && member.featureLevel() < FeatureLevel.V0_6
-                ? ctx.elections().longestCandidateTimeoutNs()
-                : BallotBackoff.LONGEST_NS;
     }
 
     /** Launches the consensus module with the safety checks in place. Its context must have an {@link #observer}. */

@@ -1,15 +1,11 @@
 package io.stowage.server.cluster.join;
 
 import io.stowage.server.cluster.join.PeerState.Activity;
-import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.snapshot.StorageStatus;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,11 +14,8 @@ import java.util.stream.Stream;
  * @param size the configured number of members, including this one.
  * @param peers the other members that currently reply, of any cluster.
  * @param lastKnown the last reply of each other member, however old.
- * @param earlier the members assumed to run release 0.4 or older, because only their archives reply; maps each ID to
- *     whether that member has a log.
  */
-public record JoinRules(
-        int size, PeerState own, List<PeerState> peers, List<PeerState> lastKnown, Map<Integer, Boolean> earlier) {
+public record JoinRules(int size, PeerState own, List<PeerState> peers, List<PeerState> lastKnown) {
     public sealed interface Decision {}
 
     /** The member may not vote yet. */
@@ -38,11 +31,10 @@ public record JoinRules(
     /**
      * The decision to copy the state from the leader.
      *
-     * @param term the leader's election term, or -1 if unknown.
-     * @param sources the leader's member ID or, if no member reports that it leads, the IDs of all members that run an
-     *     earlier release and have a log.
+     * @param term the leader's election term.
+     * @param source the leader's member ID.
      */
-    public record Fetch(ClusterIdentity identity, long term, Set<Integer> sources) implements Decision {}
+    public record Fetch(ClusterIdentity identity, long term, int source) implements Decision {}
 
     /**
      * Decides whether a member with an empty, incomplete or unusable log copies the leader's state, joins with the log
@@ -55,10 +47,8 @@ public record JoinRules(
         if (leader.isPresent()) {
             return leader.get();
         }
-        final boolean isWaitOver = hasWaitedForAll || 1 + peers.size() + earlier.size() == size;
-        if (!own.hasHistory()
-                && !earlier.containsValue(true)
-                && lastKnown.stream().filter(own::isOfSameCluster).noneMatch(PeerState::hasHistory)) {
+        final boolean isWaitOver = hasWaitedForAll || 1 + peers.size() == size;
+        if (!own.hasHistory() && lastKnown.stream().filter(own::isOfSameCluster).noneMatch(PeerState::hasHistory)) {
             return isWaitOver && reachesMajority()
                     ? new Join(own.identity(), false)
                     : new Wait("the other members, to learn whether the cluster has a log");
@@ -66,15 +56,15 @@ public record JoinRules(
         // Each of two members has every acknowledged entry, and neither can lead alone.
         final Optional<PeerState> intact =
                 cluster().filter(peer -> peer.condition() == Condition.INTACT).findFirst();
-        if (size == 2 && own.condition() != Condition.UNUSABLE && (intact.isPresent() || !earlier.isEmpty())) {
-            return new Join(intact.orElse(own).identity(), false);
+        if (size == 2 && own.condition() != Condition.UNUSABLE && intact.isPresent()) {
+            return new Join(intact.get().identity(), false);
         }
         final long affected =
                 cluster().filter(peer -> peer.condition() != Condition.INTACT).count();
         if (size - affected >= majority()) {
             return new Wait("a leader that " + majority() + " other members confirm, to fetch the state from it");
         }
-        if (!own.hasUsableLog() || cluster().filter(PeerState::hasUsableLog).count() + earlier.size() < majority()) {
+        if (!own.hasUsableLog() || cluster().filter(PeerState::hasUsableLog).count() < majority()) {
             return new Wait("a leader to fetch the state from; if fewer than " + majority()
                     + " members still have a log, run 'stowage cluster restore'");
         }
@@ -87,14 +77,9 @@ public record JoinRules(
 
     /**
      * Returns the leader to copy the state from, if a majority without this member confirms it; such a leader has every
-     * acknowledged entry. Members of earlier releases cannot report their leader, and count as confirming if they have
-     * a log.
+     * acknowledged entry.
      */
     public Optional<Fetch> confirmedLeader() {
-        final Set<Integer> unreported = earlier.entrySet().stream()
-                .filter(Map.Entry::getValue)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
         final List<PeerState> led = peers.stream()
                 .filter(own::isOfSameCluster)
                 .filter(PeerState::hasLeader)
@@ -103,20 +88,15 @@ public record JoinRules(
             final List<PeerState> group = led.stream()
                     .filter(other -> other.term() == peer.term() && other.isOfSameCluster(peer))
                     .toList();
-            final Set<Integer> sources = group.stream()
+            final Optional<PeerState> leader = group.stream()
                     .filter(other -> other.activity() == Activity.LEADING)
-                    .map(other -> Set.of(other.member()))
-                    .findFirst()
-                    .orElse(unreported);
-            if (!sources.isEmpty() && group.size() + unreported.size() >= majority()) {
-                return Optional.of(new Fetch(peer.identity(), peer.term(), sources));
+                    .findFirst();
+            if (leader.isPresent() && group.size() >= majority()) {
+                return Optional.of(
+                        new Fetch(peer.identity(), peer.term(), leader.get().member()));
             }
         }
-        // Members of earlier releases cannot confirm a leader. But a leader without a majority steps down, and only a
-        // leader serves the copy.
-        return unreported.size() >= majority()
-                ? Optional.of(new Fetch(own.identity(), LogState.NO_TERM, unreported))
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /**
@@ -222,7 +202,7 @@ public record JoinRules(
 
     /** Returns whether this member and those that reply are a majority. */
     public boolean reachesMajority() {
-        return cluster().count() + earlier.size() >= majority();
+        return cluster().count() >= majority();
     }
 
     /** Returns this member and the replying members of the same cluster. */

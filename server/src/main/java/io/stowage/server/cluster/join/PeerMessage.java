@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A query for another member's state, or its reply. Both have the same fields, after an Aeron header of the extension
- * type, which earlier releases ignore. Later releases may append fields.
+ * type. Later releases may append fields.
  *
  * @param token identifies a query, and is repeated in its reply.
  * @param duplicateAddress in a reply, the address of another process that recently used the requester's member ID; otherwise empty.
@@ -47,7 +47,7 @@ record PeerMessage(
 
     private static final int REPLY_FLAG = 1;
 
-    /** Earlier releases take a message with any flag for a reply, so a query has none. */
+    /** A message with any flag is a reply, so a query has none. */
     private static final int ABSTAINS_FLAG = 2;
 
     static PeerMessage query(final long token, final PeerState state, final ListedHosts hosts) {
@@ -116,17 +116,14 @@ record PeerMessage(
                 hosts.put(in.readInt(), in.readUTF());
             }
             final String duplicate = in.readUTF();
-            final boolean isFromRelease05 = in.available() == 0;
-            final long readableFrom = isFromRelease05 ? 0 : in.readLong();
-            final long backupMs = isFromRelease05 ? 0 : in.readLong();
+            final long readableFrom = in.readLong();
+            final long backupMs = in.readLong();
             final PeerState state =
                     new PeerState(member, identity, condition, activity, term, end, votedTerm, readableFrom, backupMs);
 
             final UnsafeBuffer rest = new UnsafeBuffer(in.readNBytes(LimitValuesDecoder.ENCODED_LENGTH));
             final LoggedLimits limits = LoggedLimits.decode(new LimitValuesDecoder().wrap(rest, 0), rest.capacity());
-            // Release 0.6 sends its limits without a level.
-            final int level = in.available() == 0 ? FeatureLevel.V0_6 : in.readUnsignedShort();
-            final InitialRules offer = limits == null ? null : new InitialRules(level, limits);
+            final InitialRules offer = limits == null ? null : new InitialRules(in.readUnsignedShort(), limits);
 
             return new PeerMessage(
                     flags != 0,

@@ -118,23 +118,21 @@ final class PeerObserver implements AutoCloseable {
                 count++;
             }
         }
-        return count > ctx.members().size() / 2 && rules().earlier().isEmpty() ? common : Optional.empty();
+        return count > ctx.members().size() / 2 ? common : Optional.empty();
     }
 
     private boolean needsArchiveOf(final int id) {
         final PeerState state = own.get();
         final Optional<PeerState> peer =
                 rules().lastKnown().stream().filter(each -> each.member() == id).findFirst();
-        return state.activity() == PeerState.Activity.WAITING
-                ? peer.isEmpty()
-                : System.nanoTime() - hadLeaderAtNs > CATCH_UP_NS
-                        && peer.map(each -> each.isVoting() && state.isOfSameCluster(each))
-                                .orElse(true);
+        return state.activity() != PeerState.Activity.WAITING
+                && System.nanoTime() - hadLeaderAtNs > CATCH_UP_NS
+                && peer.map(each -> each.isVoting() && state.isOfSameCluster(each)).orElse(true);
     }
 
     private void check() {
         try {
-            filter.onFeatureLevel(member.featureLevel());
+            filter.versions().onFeatureLevel(member.featureLevel());
             probe.queryAll(own.get(), filter.mtuLength);
             publish();
             encryption.check();
@@ -185,10 +183,13 @@ final class PeerObserver implements AutoCloseable {
         if (state.activity() == PeerState.Activity.WAITING) {
             probe.adoptAddresses(state);
         }
-        final Map<Integer, PeerView.Archive> logs = new HashMap<>();
-        archives.logs()
-                .forEach((id, log) ->
-                        logs.put(id, new PeerView.Archive(log.recordingId() != RecordedLog.NO_RECORDING, log.start())));
+        for (final PeerMessage reply : probe.replies()) {
+            if (reply.offer() != null && state.isOfSameCluster(reply.state())) {
+                filter.versions().onOffer(reply.state().member(), reply.offer().level());
+            }
+        }
+        final Map<Integer, Long> logStarts = new HashMap<>();
+        archives.logs().forEach((id, log) -> logStarts.put(id, log.start()));
         final InetAddress moved = state.hasLeader() ? null : probe.newLocalAddress();
         final String addressChange = moved == null
                 ? ""
@@ -196,7 +197,11 @@ final class PeerObserver implements AutoCloseable {
                         + probe.address().getHostAddress();
         // The key exchange may use up the first round.
         final boolean isFirstRoundOver = ++rounds >= (probe.encryption().isEnabled() ? 2 : 1);
-        view = new PeerView(isFirstRoundOver, probe.timedReplies(), logs, probe.refusingCount(), addressChange);
+        final Set<Integer> reported = view.tooOld();
+        view = new PeerView(isFirstRoundOver, probe.timedReplies(), filter.versions().tooOld(), logStarts, probe.refusingCount(), addressChange);
+        if (!reported.containsAll(view.tooOld())) {
+            LOGGER.error("{}", view.refusal());
+        }
     }
 
     private void learnOrigin(final JoinRules rules) throws IOException {

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
@@ -26,6 +25,9 @@ import org.agrona.IoUtil;
 /** A copy of the leader's snapshot and log, which is made in a staging directory and then replaces a member's own. */
 public final class StagedCopy {
     private static final int QUERY_ROUNDS = 10;
+
+    /** The copy is useless without the identity of its source, so that member gets more time. */
+    private static final int SOURCE_QUERY_ROUNDS = 100;
 
     private final LogFiles target;
     private final LogFiles staged;
@@ -69,21 +71,26 @@ public final class StagedCopy {
                 0,
                 0);
         try (PeerProbe probe = new PeerProbe(members, member, names, encryption, TimeUnit.MINUTES.toNanos(1))) {
-            for (int round = 0; round < QUERY_ROUNDS && probe.current().size() < members.size() - 1; round++) {
+            for (int round = 0; isAnotherRoundDue(round, probe.current(), members.size() - 1, source); round++) {
                 probe.queryAll(own, 0);
             }
-            // Members of earlier releases do not reply, and have no identity beyond the UUID.
             final List<PeerState> peers = probe.current();
             final ClusterIdentity identity = peers.stream()
                     .filter(peer -> peer.member() == source)
                     .findFirst()
-                    .orElse(own)
+                    .orElseThrow(
+                            () -> new ServerException(
+                                    "nothing was installed, because member " + source
+                                            + " does not answer on its consensus port; check that it runs version 0.8 or later, and that no firewall is in the way"))
                     .identity();
-            install(
-                    identity,
-                    new JoinRules(members.size(), own, peers, peers, Map.of()).highestTerm(identity),
-                    names.list());
+            install(identity, new JoinRules(members.size(), own, peers, peers).highestTerm(identity), names.list());
         }
+    }
+
+    private static boolean isAnotherRoundDue(
+            final int round, final List<PeerState> replies, final int others, final int source) {
+        final boolean hasSource = replies.stream().anyMatch(peer -> peer.member() == source);
+        return replies.size() < others && round < (hasSource ? QUERY_ROUNDS : SOURCE_QUERY_ROUNDS);
     }
 
     /**

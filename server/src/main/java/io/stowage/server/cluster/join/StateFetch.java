@@ -19,6 +19,7 @@ import io.stowage.server.lifecycle.DiskFaults;
 import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -51,7 +52,7 @@ public final class StateFetch {
 
     /** Copies the leader's snapshot and log into the staging directory. Returns false if another attempt may succeed. */
     public boolean copy(final JoinRules.Fetch leader) throws IOException {
-        leader.sources().forEach(this::requireAcceptedSecret);
+        requireAcceptedSecret(leader.source());
         staged = new StagedCopy(ctx.directory());
         try {
             if (isIntact()) {
@@ -158,7 +159,7 @@ public final class StateFetch {
 
     private boolean copy(final StagedCopy staged, final JoinRules.Fetch leader) throws IOException {
         final LogCopySource source = new LogCopySource(
-                leader.sources().stream().map(ctx.members()::member).toList(),
+                List.of(ctx.members().member(leader.source())),
                 names,
                 true,
                 ctx.sessions().secrets(),
@@ -172,9 +173,7 @@ public final class StateFetch {
                     return true;
                 }
                 if (copy.work() == 0) {
-                    if (leader.term() != LogState.NO_TERM || copy.sourceMember() >= 0) {
-                        makeSpace();
-                    }
+                    makeSpace();
                     LockSupport.parkNanos(IDLE_NS);
                 }
             }

@@ -139,7 +139,7 @@ final class ExitChecks {
 
     private static boolean isLeaderAmong(final Set<Integer> members, final JoinRules rules) {
         return rules.confirmedLeader()
-                .filter(leader -> members.containsAll(leader.sources()))
+                .filter(leader -> members.contains(leader.source()))
                 .isPresent();
     }
 
@@ -147,8 +147,7 @@ final class ExitChecks {
         if (nowNs - checkedGapAtNs < GAP_CHECK_INTERVAL_NS) {
             return;
         }
-        final Map<Integer, Long> starts = new HashMap<>();
-        peers.archives().forEach((id, archive) -> starts.put(id, archive.start()));
+        final Map<Integer, Long> starts = new HashMap<>(peers.logStarts());
         for (final PeerState peer : rules.peers()) {
             if (peer.readableFrom() != StorageStatus.NEEDS_SNAPSHOT) {
                 starts.computeIfPresent(peer.member(), (_, start) -> Math.max(start, peer.readableFrom()));

@@ -6,7 +6,6 @@ import io.stowage.server.cluster.log.LogState.Condition;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -109,8 +108,8 @@ final class JoinWait {
     }
 
     private static String replying(final JoinRules rules) {
-        final String ids = Stream.concat(
-                        rules.peers().stream().map(PeerState::member), rules.earlier().keySet().stream())
+        final String ids = rules.peers().stream()
+                .map(PeerState::member)
                 .sorted()
                 .map(String::valueOf)
                 .collect(Collectors.joining(", "));

@@ -380,14 +380,17 @@ public final class MemberLifecycle {
     }
 
     private String awaited(final MemberObservation seen) {
+        final String refusal =
+                seen.peers().tooOld().isEmpty() ? "" : "; " + seen.peers().refusal();
         return switch (state) {
             case STARTING -> "the start";
-            case WAITING -> join.awaited();
+            case WAITING -> join.awaited() + refusal;
             case FETCHING, INSTALLING -> "the state, which it is fetching from the leader";
             case LOADING -> "the state, which it is loading from its disk";
             case OUT_OF_SPACE -> "a leader, because its log fills the disk";
             case ELECTING ->
-                "a leader: a majority of the members " + settings.members() + " must run and reach each other";
+                "a leader: a majority of the members " + settings.members() + " must run and reach each other"
+                        + refusal;
             case CATCHING_UP -> "the log: it is catching up with the leader";
             case FOLLOWING, LEADING -> {
                 final long behind =

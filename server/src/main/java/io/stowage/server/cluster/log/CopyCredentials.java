@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The operator credentials for copying the log. A server also proves a member's secret, which is accepted once role secrets are revoked, but not by members
- * before version 0.5. Not thread-safe.
+ * The operator credentials for copying the log. A server also proves a member's secret, which is accepted once role secrets are revoked.
+ * Not thread-safe.
  */
 final class CopyCredentials implements CredentialsSupplier {
     private final List<CredentialsSupplier> proofs;

@@ -5,7 +5,6 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.codecs.wire.SmallFiles;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.ArchiveCatalog;
 import io.stowage.server.aeron.IndexChecksums;
 import io.stowage.server.aeron.Recording;
@@ -43,7 +42,7 @@ public record LogFiles(Path directory) {
     /** The code in {@code log-incomplete} for a log that has all entries, but must be replaced. */
     private static final String REPAIR = "REPAIR";
 
-    /** The same code below feature level 8. It is part of the format: releases up to 0.7 write it, and compare with it. */
+    /** The same code in directories that earlier releases wrote below feature level 8. */
     private static final String REPAIR_BELOW_LEVEL_8 = "its stored data is damaged";
 
     public Path cluster() {
@@ -89,11 +88,9 @@ public record LogFiles(Path directory) {
     /**
      * Makes the next start fetch the state, and promises that the log has every acknowledged entry. Recovery withdraws
      * the promise if it truncates the log.
-     *
-     * @param featureLevel the directory's level. While it allows a rollback, the earlier release must understand the code.
      */
-    public void markForRepair(final int featureLevel) throws IOException {
-        write(INCOMPLETE, featureLevel >= FeatureLevel.V0_8 ? REPAIR : REPAIR_BELOW_LEVEL_8);
+    public void markForRepair() throws IOException {
+        write(INCOMPLETE, REPAIR);
     }
 
     /** Returns the state of a recovered log, which {@code log-incomplete} decides. */

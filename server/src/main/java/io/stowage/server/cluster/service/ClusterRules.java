@@ -92,7 +92,7 @@ final class ClusterRules {
             final int level = Math.min(initial.level(), FeatureLevel.NEWEST);
             raise(level, FeatureLevel.release(level), initial.limits(), timestamp);
             if (replies.isLeading()) {
-                // An earlier release that joins late ignores the session's level, but stops at this message.
+                // A member that joins late and lacks this level stops at this message.
                 host.hashPublisher().raiseLevel(engine.level(), initial.limits());
             }
         }

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Access control for a member's archive, which stores the replicated log. The member's own process has full access, and
- * authenticated members and operators may read. Members of version 0.1 cannot authenticate to an archive, so anonymous
- * reads are allowed while the cluster may contain any.
+ * authenticated members and operators may read. If the secrets have none for members, those cannot authenticate but
+ * must still catch up, so anonymous reads are allowed.
  */
 public final class ArchiveAccess implements AuthorisationService {
     private static final int KEY_LENGTH = 32;

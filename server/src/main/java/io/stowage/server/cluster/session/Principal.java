@@ -43,7 +43,7 @@ public record Principal(
         @Nullable InitialRules initialRules) {
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SessionPrincipalEncoder.BLOCK_LENGTH;
 
-    /** The length of the fields that all versions have, because the leader may run an older release. */
+    /** The length of the fields that all versions have, because an older release may have written the log. */
     private static final int MIN_LENGTH =
             MessageHeaderDecoder.ENCODED_LENGTH + FirstBlock.length(SessionPrincipalDecoder.class);
 

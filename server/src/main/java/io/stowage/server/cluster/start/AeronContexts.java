@@ -12,7 +12,6 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.Protocol;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.FrameChecksums;
 import io.stowage.server.aeron.PublicationTimers;
 import io.stowage.server.cluster.config.ClusterMemberContext;
@@ -28,7 +27,6 @@ import io.stowage.server.cluster.session.MemberCredentials;
 import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.config.SyncLevel;
 import io.stowage.server.encryption.MemberStreams;
-import io.stowage.server.journal.JournalDirectoryLock;
 import io.stowage.server.lifecycle.ErrorRelay;
 import io.stowage.server.relay.RelayLink;
 import io.stowage.server.session.SessionQuotas;
@@ -80,18 +78,16 @@ final class AeronContexts {
     private final ClusterMemberContext ctx;
     private final MemberEndpoints.Member me;
     private final LogFiles files;
-    private final JournalDirectoryLock lock;
     private final ArchiveAccess archiveAccess;
     private final MemberIdleStrategies idle;
     private MediaDriver.@Nullable Context driver;
 
-    AeronContexts(final ClusterMemberContext ctx, final JournalDirectoryLock lock) {
+    AeronContexts(final ClusterMemberContext ctx) {
         this.ctx = ctx;
         this.me = ctx.members().member(ctx.memberId());
         this.files = new LogFiles(ctx.directory());
-        this.lock = lock;
         this.idle = new MemberIdleStrategies(ctx);
-        this.archiveAccess = new ArchiveAccess(ctx.sessions(), this::allowsAnonymousArchiveReads);
+        this.archiveAccess = new ArchiveAccess(ctx.sessions(), () -> !ctx.canProveItself());
     }
 
     MediaDriver.Context driver(final MediaDriver.Context settings) {
@@ -112,14 +108,6 @@ final class AeronContexts {
     AeronArchive.Context ownArchive() {
         return idle.configure(RecordedLog.localContext(ctx.media().aeronDirectoryName()))
                 .credentialsSupplier(archiveAccess.ownCredentials());
-    }
-
-    /**
-     * Returns whether to allow anonymous reads of the archive: below feature level 2, or if secrets are configured but
-     * none for this member. Members may then be unable to authenticate, but must read the archive to catch up.
-     */
-    private boolean allowsAnonymousArchiveReads() {
-        return lock.mark().level() < FeatureLevel.V0_2 || !ctx.canProveItself();
     }
 
     Archive.Context archive(final ErrorRelay errors, final StorageStatus storage) {

@@ -127,7 +127,7 @@ public final class MemberAssembly implements AutoCloseable {
         this.errors = host.errors();
         this.failure = new MemberFailure(errors);
         this.lock = host.openDirectory();
-        this.contexts = new AeronContexts(ctx, lock);
+        this.contexts = new AeronContexts(ctx);
         this.names = new MemberNameResolver(ctx.members(), MemberListFile.read(ctx.directory()));
         host.keep(MemberAddresses.start(ctx, names));
         this.moves = new MoveWatch(ctx, names, directory(CLUSTER), this::isLeader, this::onMoved);
@@ -266,7 +266,13 @@ public final class MemberAssembly implements AutoCloseable {
                     archive.context().aeron(),
                     () -> !core.hasEverHadLeader(),
                     failure::stop));
-            opened.keep(StatusExchange.start(ctx, host, statuses, core::hasLeader, memberProgress::logPosition));
+            opened.keep(StatusExchange.start(
+                    ctx,
+                    host,
+                    statuses,
+                    gate.versions()::onStatusReport,
+                    core::hasLeader,
+                    memberProgress::logPosition));
         }
 
         @Override

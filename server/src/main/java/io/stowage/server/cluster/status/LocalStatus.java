@@ -25,7 +25,7 @@ public final class LocalStatus {
 
     /**
      * Returns the status of each member from which the local one has a recent report, including itself. The list is
-     * empty if that member does not reply or is older than version 0.5.
+     * empty if that member does not reply.
      */
     public static List<MemberStatus> read(final String aeronDirectory) {
         final List<MemberStatus> statuses = new ArrayList<>();

@@ -32,7 +32,7 @@ public final class StateFile implements AutoCloseable {
         task.start();
     }
 
-    /** Returns the state of the running member that uses this Aeron directory. Members before 0.7 record none. */
+    /** Returns the state of the running member that uses this Aeron directory. */
     public static Optional<String> read(final String aeronDirectory) {
         try {
             return Optional.of(Files.readString(Path.of(aeronDirectory, FILE)));

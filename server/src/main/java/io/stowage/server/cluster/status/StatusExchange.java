@@ -24,6 +24,12 @@ import org.slf4j.LoggerFactory;
 /** Sends this member's status to the others, and collects theirs. Its thread never touches the disk, so it also reports a disk that hangs,
  * and stops the member if that lasts. */
 public final class StatusExchange implements AutoCloseable {
+    /** Decides by the schema version of a member's report whether that member takes part. */
+    @FunctionalInterface
+    public interface VersionCheck {
+        boolean accepts(int member, int schemaVersion);
+    }
+
     private static final Logger LOGGER = LoggerFactory.getLogger(StatusExchange.class);
     private static final long POLL_INTERVAL_MS = 100;
     private static final long REPORT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -39,6 +45,7 @@ public final class StatusExchange implements AutoCloseable {
 
     private final ClusterMemberContext ctx;
     private final MemberStatuses statuses;
+    private final VersionCheck versions;
     private final BooleanSupplier isJoined;
     private final LongSupplier logPosition;
     private final @Nullable TlsListener tls;
@@ -55,10 +62,12 @@ public final class StatusExchange implements AutoCloseable {
             final ClusterMemberContext ctx,
             final Host host,
             final MemberStatuses statuses,
+            final VersionCheck versions,
             final BooleanSupplier isJoined,
             final LongSupplier logPosition) {
         this.ctx = ctx;
         this.statuses = statuses;
+        this.versions = versions;
         this.isJoined = isJoined;
         this.logPosition = logPosition;
         tls = host.tls();
@@ -78,9 +87,10 @@ public final class StatusExchange implements AutoCloseable {
             final ClusterMemberContext ctx,
             final Host host,
             final MemberStatuses statuses,
+            final VersionCheck versions,
             final BooleanSupplier isJoined,
             final LongSupplier logPosition) {
-        final StatusExchange exchange = new StatusExchange(ctx, host, statuses, isJoined, logPosition);
+        final StatusExchange exchange = new StatusExchange(ctx, host, statuses, versions, isJoined, logPosition);
         exchange.probe.measureWith(exchange.disk);
         exchange.task.start();
         return exchange;
@@ -144,7 +154,10 @@ public final class StatusExchange implements AutoCloseable {
 
     private void onFrame(final DirectBuffer buffer, final int offset, final int length, final Header ignored) {
         final MemberStatus status = StatusFrame.decode(ctx.clusterId(), buffer, offset, length);
-        if (status != null && status.member() != ctx.memberId() && ctx.members().indexOf(status.member()) >= 0) {
+        if (status != null
+                && status.member() != ctx.memberId()
+                && ctx.members().indexOf(status.member()) >= 0
+                && versions.accepts(status.member(), StatusFrame.schemaVersion(buffer, offset))) {
             statuses.accept(status, System.nanoTime());
         }
     }

@@ -50,6 +50,11 @@ final class StatusFrame {
                 : null;
     }
 
+    /** Returns the schema version of the sender of a frame that {@link #decode} has accepted. */
+    static int schemaVersion(final DirectBuffer buffer, final int offset) {
+        return new MessageHeaderDecoder().wrap(buffer, offset + MESSAGE_OFFSET).version();
+    }
+
     /**
      * Decodes the member statuses in a frame, omitting truncated ones. Returns an empty list if the frame's header is
      * invalid.

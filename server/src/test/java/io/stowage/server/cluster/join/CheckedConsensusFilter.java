@@ -67,7 +67,7 @@ public final class CheckedConsensusFilter implements DatagramFilter {
 
     private final Map<GuardedMember, ConsensusFilter> filters = new EnumMap<>(GuardedMember.class);
     private final Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
-    private GuardedMember member = GuardedMember.AMONG_OLD_RELEASES;
+    private GuardedMember member = GuardedMember.VOTER;
 
     public CheckedConsensusFilter(final EncryptionMode mode) throws IOException {
         final Secrets secrets = Secrets.NONE.withMembers(new SecureRandom(), List.of(0, 1));
@@ -76,7 +76,8 @@ public final class CheckedConsensusFilter implements DatagramFilter {
         for (final GuardedMember each : GuardedMember.values()) {
             final ConsensusFilter filter =
                     new ConsensusFilter(MEMBERS, ConsensusDatagrams.stateOf(0), names, each.newGuard(), encryption);
-            filter.onFeatureLevel(each == GuardedMember.AMONG_OLD_RELEASES ? FeatureLevel.V0_4 : FeatureLevel.V0_5);
+            filter.versions().onFeatureLevel(FeatureLevel.NEWEST);
+            filter.versions().onOffer(1, FeatureLevel.NEWEST);
             filters.put(each, filter);
         }
     }
@@ -105,14 +106,19 @@ public final class CheckedConsensusFilter implements DatagramFilter {
     public boolean accepts(final int localPort, final UnsafeBuffer datagram, final int length) {
         final byte[] expected = bytes(datagram, length);
         final DataHeaderFlyweight first = new DataHeaderFlyweight(new UnsafeBuffer(expected));
-        final Set<Outcome> corrections = first.streamId() == STREAM ? correctFrames(expected) : Set.of();
         final Outcome verdict = verdict(first);
+        final Set<Outcome> corrections =
+                verdict == Outcome.PASSED && first.streamId() == STREAM ? correctFrames(expected) : Set.of();
 
         // The view ends with the datagram, so that any access behind it throws.
         final boolean isAccepted = filter().accepts(PORT, new UnsafeBuffer(datagram, 0, length), length);
 
         assertThat(isAccepted).as("%s: %s", member, verdict).isEqualTo(verdict == Outcome.PASSED);
-        assertThat(bytes(datagram, length)).as("%s: %s", member, corrections).isEqualTo(expected);
+        if (isAccepted) {
+            assertThat(bytes(datagram, length))
+                    .as("%s: %s", member, corrections)
+                    .isEqualTo(expected);
+        }
         outcomes.add(verdict);
         outcomes.addAll(corrections);
         return isAccepted;
@@ -145,9 +151,7 @@ public final class CheckedConsensusFilter implements DatagramFilter {
             final boolean isOurs = ClusterIdentity.tagsMatch(first.reservedValue(), ConsensusDatagrams.IDENTITY.tag());
             return isOurs ? Outcome.PASSED : Outcome.DROPPED_FOREIGN;
         }
-        if (member == GuardedMember.AMONG_OLD_RELEASES
-                || first.streamId() != STREAM
-                || first.capacity() == HEADER_LENGTH) {
+        if (first.streamId() != STREAM || first.capacity() == HEADER_LENGTH) {
             return Outcome.PASSED;
         }
         final int template =
@@ -190,7 +194,7 @@ public final class CheckedConsensusFilter implements DatagramFilter {
                 && length >= NewLeadershipTermDecoder.BLOCK_LENGTH) {
             final NewLeadershipTermDecoder announcement =
                     new NewLeadershipTermDecoder().wrap(message, BODY, length, NewLeadershipTermDecoder.SCHEMA_VERSION);
-            if (member != GuardedMember.AMONG_OLD_RELEASES && announcement.leadershipTermId() < TERM) {
+            if (announcement.leadershipTermId() < TERM) {
                 new MessageHeaderEncoder().wrap(message, 0).templateId(0);
                 corrections.add(Outcome.IGNORED_OLD_LEADER);
             }

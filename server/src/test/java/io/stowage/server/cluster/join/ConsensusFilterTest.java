@@ -3,9 +3,17 @@ package io.stowage.server.cluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.BackupQueryDecoder;
+import io.aeron.cluster.codecs.CanvassPositionEncoder;
+import io.aeron.cluster.codecs.CatchupPositionEncoder;
+import io.aeron.cluster.codecs.CommitPositionEncoder;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
+import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.aeron.cluster.codecs.VoteEncoder;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.TermGuard;
@@ -23,10 +31,12 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,7 +45,8 @@ class ConsensusFilterTest {
     private static final MemberEndpoints MEMBERS =
             MemberEndpoints.parse("0=127.0.0.1:5710,1=127.0.0.1:5720,2=127.0.0.1:5730");
     private static final int PORT = 5711;
-    private static final int LENGTH = 96;
+    private static final int LENGTH = 160;
+    private static final int MESSAGES = 7;
     private static final UUID CLUSTER = new UUID(1, 2);
     private static final ClusterIdentity OURS = new ClusterIdentity(CLUSTER, 7, 11);
 
@@ -51,16 +62,68 @@ class ConsensusFilterTest {
     }
 
     @Test
-    void shouldAcceptUntaggedVotesOnlyBelowFeatureLevel5AndBackupsAlways() {
-        filter.onFeatureLevel(FeatureLevel.V0_4);
-        assertThat(filter.accepts(PORT, frame(RequestVoteDecoder.TEMPLATE_ID), LENGTH))
-                .isTrue();
+    void shouldDropUntaggedMessagesExceptOfBackupsAndNoteTheirSender() {
+        assertThat(filter.accepts(PORT, frame(BackupQueryDecoder.TEMPLATE_ID), LENGTH)).isTrue();
+        assertThat(filter.accepts(PORT, messagesOf(1).getFirst(), LENGTH)).isFalse();
+        assertThat(filter.versions().tooOld()).containsExactly(1);
 
-        filter.onFeatureLevel(FeatureLevel.V0_5);
-        assertThat(filter.accepts(PORT, frame(RequestVoteDecoder.TEMPLATE_ID), LENGTH))
-                .isFalse();
-        assertThat(filter.accepts(PORT, frame(BackupQueryDecoder.TEMPLATE_ID), LENGTH))
-                .isTrue();
+        filter.versions().onOffer(1, FeatureLevel.NEWEST);
+        assertThat(filter.accepts(PORT, messagesOf(1).getFirst(), LENGTH)).isFalse();
+        assertThat(filter.versions().tooOld()).as("the sender is of another cluster").isEmpty();
+    }
+
+    @Test
+    void shouldIgnoreAMemberAtAnOldLevelUntilItShowsVersion08() {
+        filter.versions().onFeatureLevel(FeatureLevel.V0_7);
+        assertThat(heardFrom(1)).isZero();
+        assertThat(filter.versions().tooOld()).isEmpty();
+
+        filter.versions().onOffer(1, FeatureLevel.V0_8);
+        assertThat(heardFrom(1)).isEqualTo(MESSAGES);
+        assertThat(heardFrom(2)).isZero();
+
+        assertThat(filter.versions().onStatusReport(2, 8)).isTrue();
+        assertThat(heardFrom(2)).isEqualTo(MESSAGES);
+    }
+
+    @Test
+    void shouldIgnoreAMemberThatHasShownAnOlderVersionUntilItIsUpgraded() {
+        filter.versions().onFeatureLevel(FeatureLevel.V0_8);
+        assertThat(heardFrom(1)).as("no older version runs at this level").isEqualTo(MESSAGES);
+
+        filter.versions().onOffer(1, FeatureLevel.V0_7);
+        assertThat(filter.versions().onStatusReport(2, 7)).isFalse();
+        assertThat(heardFrom(1) + heardFrom(2)).isZero();
+        assertThat(filter.versions().tooOld()).containsExactlyInAnyOrder(1, 2);
+
+        filter.versions().onOffer(2, FeatureLevel.NEWEST);
+        assertThat(heardFrom(2)).isEqualTo(MESSAGES);
+        assertThat(filter.versions().tooOld()).containsExactly(1);
+    }
+
+    /** Returns how many of a member's kinds of message reach the consensus module. */
+    private int heardFrom(final int member) {
+        int heard = 0;
+        for (final UnsafeBuffer frame : messagesOf(member)) {
+            filterOf(OURS).onSend(frame.byteBuffer());
+            assertThat(filter.accepts(PORT, frame, LENGTH)).isTrue();
+            heard += new MessageHeaderDecoder().wrap(frame, DataHeaderFlyweight.HEADER_LENGTH).templateId() == 0 ? 0 : 1;
+        }
+        return heard;
+    }
+
+    private static List<UnsafeBuffer> messagesOf(final int member) {
+        final List<UnsafeBuffer> frames = Stream.generate(() -> frame(0)).limit(MESSAGES).toList();
+        final MessageHeaderEncoder header = new MessageHeaderEncoder();
+        final int at = DataHeaderFlyweight.HEADER_LENGTH;
+        new CanvassPositionEncoder().wrapAndApplyHeader(frames.get(0), at, header).followerMemberId(member);
+        new RequestVoteEncoder().wrapAndApplyHeader(frames.get(1), at, header).candidateMemberId(member);
+        new VoteEncoder().wrapAndApplyHeader(frames.get(2), at, header).followerMemberId(member);
+        new NewLeadershipTermEncoder().wrapAndApplyHeader(frames.get(3), at, header).leaderMemberId(member);
+        new AppendPositionEncoder().wrapAndApplyHeader(frames.get(4), at, header).followerMemberId(member);
+        new CommitPositionEncoder().wrapAndApplyHeader(frames.get(5), at, header).leaderMemberId(member);
+        new CatchupPositionEncoder().wrapAndApplyHeader(frames.get(6), at, header).followerMemberId(member);
+        return frames;
     }
 
     @Test
@@ -125,9 +188,7 @@ class ConsensusFilterTest {
         assertThat(filter.reply(PORT, new UnsafeBuffer(query), query.length, source))
                 .isNotNull();
         for (int at = 0; at < query.length; at++) {
-            assertThat(filter.reply(PORT, new UnsafeBuffer(query), at, source) != null)
-                    .as("only a query of release 0.5, which lacks the last two fields, is answered")
-                    .isEqualTo(at == query.length - 2 * Long.BYTES);
+            assertThat(filter.reply(PORT, new UnsafeBuffer(query), at, source)).isNull();
             final byte[] damaged = query.clone();
             damaged[at] = (byte) ~damaged[at];
             final ByteBuffer reply = filter.reply(PORT, new UnsafeBuffer(damaged), damaged.length, source);
@@ -168,6 +229,7 @@ class ConsensusFilterTest {
     private static UnsafeBuffer frame(final int template) {
         final DataHeaderFlyweight frame = new DataHeaderFlyweight(ByteBuffer.allocateDirect(LENGTH));
         frame.streamId(ConsensusModule.Configuration.consensusStreamId())
+                .flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS)
                 .headerType(DataHeaderFlyweight.HDR_TYPE_DATA)
                 .frameLength(LENGTH);
         new MessageHeaderEncoder()

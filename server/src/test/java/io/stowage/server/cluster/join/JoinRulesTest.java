@@ -39,7 +39,7 @@ class JoinRulesTest {
                 new PeerState(1, ours, LogState.Condition.INTACT, PeerState.Activity.LEADING, 1, 300, 1, 0, 0),
                 new PeerState(2, ours, LogState.Condition.INTACT, PeerState.Activity.FOLLOWING, 1, 900, 1, 0, 0),
                 new PeerState(3, theirs, LogState.Condition.INTACT, PeerState.Activity.LEADING, 1, 900, 1, 0, 0));
-        final JoinRules rules = new JoinRules(5, own, peers, peers, Map.of());
+        final JoinRules rules = new JoinRules(5, own, peers, peers);
 
         assertThat(rules.trailsSnapshotBy(199)).isTrue();
         assertThat(rules.trailsSnapshotBy(200)).isFalse();
@@ -64,7 +64,7 @@ class JoinRulesTest {
                 .filter(own -> {
                     final List<PeerState> peers =
                             all.stream().filter(peer -> !peer.equals(own)).toList();
-                    return new JoinRules(3, own, peers, peers, Map.of()).mayLeaveForRepair();
+                    return new JoinRules(3, own, peers, peers).mayLeaveForRepair();
                 })
                 .map(PeerState::member)
                 .toList();
@@ -82,9 +82,8 @@ class JoinRulesTest {
     void shouldNotFormAClusterOnceAnyMemberHasShownALog() {
         final List<PeerState> seen = List.of(empty(1), intact(2, ELECTING, 3));
 
-        assertThat(new JoinRules(3, empty(0), seen, seen, Map.of()).decide(true))
-                .isInstanceOf(Wait.class);
-        assertThat(new JoinRules(3, empty(0), List.of(empty(1)), seen, Map.of()).decide(true))
+        assertThat(new JoinRules(3, empty(0), seen, seen).decide(true)).isInstanceOf(Wait.class);
+        assertThat(new JoinRules(3, empty(0), List.of(empty(1)), seen).decide(true))
                 .isInstanceOf(Wait.class);
     }
 
@@ -102,7 +101,7 @@ class JoinRulesTest {
         final PeerState leader = intact(1, LEADING, 3);
         for (final PeerState own : List.of(empty(0), incomplete(0, WAITING, 100))) {
             assertThat(rules(3, own, leader, intact(2, FOLLOWING, 3)).decide(false))
-                    .isEqualTo(new Fetch(OURS, 3, Set.of(1)));
+                    .isEqualTo(new Fetch(OURS, 3, 1));
             assertThat(rules(3, own, leader).decide(true)).isInstanceOf(Wait.class);
             assertThat(rules(3, own, leader, intact(2, ELECTING, 3)).decide(true))
                     .isInstanceOf(Wait.class);
@@ -153,10 +152,25 @@ class JoinRulesTest {
     }
 
     @Test
-    void shouldJudgeMembersOfEarlierReleasesByTheirArchives() {
-        assertThat(decideWithOlderReleasePeers(Map.of(1, false, 2, false))).isEqualTo(new Join(NEW, false));
-        assertThat(decideWithOlderReleasePeers(Map.of(1, true, 2, false))).isInstanceOf(Wait.class);
-        assertThat(decideWithOlderReleasePeers(Map.of(1, true, 2, true))).isEqualTo(new Fetch(NEW, -1, Set.of(1, 2)));
+    void shouldNeitherCountNorFetchFromMembersThatAreTooOldButRespectTheirLogs() {
+        final List<PeerState> led = List.of(intact(1, LEADING, 3), intact(2, FOLLOWING, 3));
+        assertThat(decideAmong(led, Set.of())).isInstanceOf(Fetch.class);
+        assertThat(decideAmong(led, Set.of(1))).isInstanceOf(Wait.class);
+        assertThat(decideAmong(led, Set.of(2))).isInstanceOf(Wait.class);
+
+        assertThat(decideAmong(List.of(empty(1)), Set.of())).isInstanceOf(Join.class);
+        assertThat(decideAmong(List.of(empty(1)), Set.of(1))).isInstanceOf(Wait.class);
+        assertThat(decideAmong(List.of(empty(1), intact(2, ELECTING, 3)), Set.of(2)))
+                .as("no new cluster replaces the one whose log an old member has")
+                .isInstanceOf(Wait.class);
+    }
+
+    private static JoinRules.Decision decideAmong(final List<PeerState> peers, final Set<Integer> tooOld) {
+        final List<PeerView.Reply> replies =
+                peers.stream().map(peer -> new PeerView.Reply(peer, 1, "")).toList();
+        return new PeerView(true, replies, tooOld, Map.of(), 0, "")
+                .rules(3, empty(0), 0)
+                .decide(true);
     }
 
     @Test
@@ -182,7 +196,7 @@ class JoinRulesTest {
         assertThat(rules(3, own, intact(1, ELECTING, 3), of(OTHER, 2)).hasAllVoters())
                 .isTrue();
         final List<PeerState> beforeItsExit = List.of(intact(1, ELECTING, 3), of(OTHER, 2));
-        assertThat(new JoinRules(3, own, beforeItsExit.subList(0, 1), beforeItsExit, Map.of()).hasAllVoters())
+        assertThat(new JoinRules(3, own, beforeItsExit.subList(0, 1), beforeItsExit).hasAllVoters())
                 .isTrue();
         assertThat(rules(3, own, intact(1, ELECTING, 3)).hasAllVoters()).isFalse();
         assertThat(rules(3, own, incomplete(1, ELECTING, 1), incomplete(2, WAITING, 1))
@@ -204,12 +218,8 @@ class JoinRulesTest {
                 .isFalse();
     }
 
-    private static JoinRules.Decision decideWithOlderReleasePeers(final Map<Integer, Boolean> hasLog) {
-        return new JoinRules(3, empty(0), List.of(), List.of(), hasLog).decide(false);
-    }
-
     private static JoinRules rules(final int size, final PeerState own, final PeerState... peers) {
-        return new JoinRules(size, own, List.of(peers), List.of(peers), Map.of());
+        return new JoinRules(size, own, List.of(peers), List.of(peers));
     }
 
     private static PeerState empty(final int member) {

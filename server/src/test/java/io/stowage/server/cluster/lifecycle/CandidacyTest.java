@@ -8,7 +8,6 @@ import io.stowage.server.cluster.join.PeerState;
 import io.stowage.server.cluster.join.PeerState.Activity;
 import io.stowage.server.cluster.log.LogState.Condition;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -71,8 +70,7 @@ class CandidacyTest {
     void shouldCountAVoterAsGoneOnlyIfItStaysSilent() {
         loseLeadership(Condition.INTACT);
         final List<PeerState> known = List.of(electing(1, Condition.INTACT), electing(2, Condition.INTACT));
-        final JoinRules oneReply =
-                new JoinRules(3, electing(0, Condition.INTACT), known.subList(0, 1), known, Map.of());
+        final JoinRules oneReply = new JoinRules(3, electing(0, Condition.INTACT), known.subList(0, 1), known);
 
         candidacy.review(oneReply, now);
         assertThat(candidacy.abstains(false, true, now)).isTrue();
@@ -107,7 +105,7 @@ class CandidacyTest {
 
     private void review(final PeerState... replies) {
         final List<PeerState> peers = List.of(replies);
-        candidacy.review(new JoinRules(3, electing(0, Condition.INTACT), peers, peers, Map.of()), now);
+        candidacy.review(new JoinRules(3, electing(0, Condition.INTACT), peers, peers), now);
     }
 
     private static PeerState electing(final int member, final Condition log) {

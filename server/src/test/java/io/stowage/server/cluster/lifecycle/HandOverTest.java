@@ -13,7 +13,6 @@ import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.snapshot.StorageStatus;
 import java.lang.reflect.Proxy;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -61,8 +60,7 @@ class HandOverTest {
         final MemberObservation.Consensus leading = new MemberObservation.Consensus(ElectionState.CLOSED, true, 0, 0);
         final MemberObservation seen =
                 new MemberObservation(true, own, "", false, leading, PeerView.NONE, List.of(), stalledStage, 0);
-        return handOver.poll(seen, new JoinRules(3, own, peers, peers, Map.of()), 0)
-                .isPresent();
+        return handOver.poll(seen, new JoinRules(3, own, peers, peers), 0).isPresent();
     }
 
     private static PeerState member(final int id, final Activity activity, final long readableFrom) {

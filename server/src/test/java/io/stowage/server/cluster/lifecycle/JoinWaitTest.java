@@ -11,7 +11,6 @@ import io.stowage.server.cluster.join.PeerView;
 import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +36,7 @@ class JoinWaitTest {
         final MemberObservation.Consensus idle = new MemberObservation.Consensus(ElectionState.INIT, false, 0, 0);
         final MemberObservation seen =
                 new MemberObservation(true, own, cause, awaitsRepair, idle, PeerView.NONE, List.of(), "", 0);
-        final JoinRules alone = new JoinRules(3, own, List.of(), List.of(), Map.of());
+        final JoinRules alone = new JoinRules(3, own, List.of(), List.of());
         return joinWait.shouldKeepCompleteLog(seen, alone, LONG_AFTER_START_NS);
     }
 }

@@ -47,7 +47,7 @@ class MemberLifecycleTest {
 
     @Test
     void shouldGiveUpTheLeadershipWhileTheMarkerOfARepairHangs() {
-        final PeerView peers = new PeerView(true, List.of(follower(1), follower(2)), Map.of(), 0, "");
+        final PeerView peers = new PeerView(true, List.of(follower(1), follower(2)), Set.of(), Map.of(), 0, "");
         final MemberObservation.Consensus leading = new MemberObservation.Consensus(ElectionState.CLOSED, true, 0, 0);
         final PeerState damaged = member(0, Activity.LEADING, StorageStatus.NEEDS_SNAPSHOT);
         final MemberObservation seen =
@@ -81,12 +81,27 @@ class MemberLifecycleTest {
         assertThat(calls).containsExactly("start");
     }
 
+    @Test
+    void shouldNameTheMembersThatAreTooOldWhileItHasNoLeader() {
+        final PeerView peers = new PeerView(true, List.of(follower(1), follower(2)), Set.of(2, 1), Map.of(), 0, "");
+        final MemberObservation.Consensus canvass = new MemberObservation.Consensus(ElectionState.CANVASS, false, 0, 0);
+        final PeerState own = member(0, Activity.ELECTING, 0);
+
+        for (int step = 0; step < 3; step++) {
+            lifecycle.doWork(0, new MemberObservation(true, own, "", false, canvass, peers, List.of(), "", 0));
+        }
+
+        assertThat(lifecycle.status().state()).isEqualTo(MemberState.ELECTING);
+        assertThat(lifecycle.status().awaited())
+                .contains("member 1 and member 2 may neither vote nor lead", "stop all members and upgrade them");
+    }
+
     /** Stays in a step for 40 election timeouts, and returns the member's states. */
     private Set<MemberState> awaitFollowers(final ElectionState step, final int voters, final long replayRate) {
         final List<PeerView.Reply> replies = IntStream.rangeClosed(1, voters)
                 .mapToObj(id -> new PeerView.Reply(member(id, Activity.ELECTING, 0), Long.MAX_VALUE, ""))
                 .toList();
-        final PeerView peers = new PeerView(true, replies, Map.of(), 0, "");
+        final PeerView peers = new PeerView(true, replies, Set.of(), Map.of(), 0, "");
         final PeerState own = member(0, Activity.ELECTING, 0);
         final MemberObservation.Consensus won = new MemberObservation.Consensus(step, false, 0, 0);
         final Set<MemberState> states = EnumSet.noneOf(MemberState.class);

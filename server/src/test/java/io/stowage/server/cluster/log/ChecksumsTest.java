@@ -122,12 +122,14 @@ class ChecksumsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"7, its stored data is damaged", "8, REPAIR"})
-    void shouldMarkARepairSoThatEveryReleaseOfTheLevelUnderstandsIt(final int level, final String content)
-            throws IOException {
+    @ValueSource(booleans = {false, true})
+    void shouldRecogniseTheMarkerOfARepair(final boolean isFromRelease07) throws IOException {
         try {
-            files.markForRepair(level);
-            assertThat(files.cluster().resolve("log-incomplete")).hasContent(content);
+            files.markForRepair();
+            assertThat(files.cluster().resolve("log-incomplete")).hasContent("REPAIR");
+            if (isFromRelease07) {
+                files.markIncomplete("its stored data is damaged");
+            }
             final LogState marked = LogRecovery.run(files.directory(), null);
             assertThat(marked.condition()).isEqualTo(LogState.Condition.INCOMPLETE);
             assertThat(marked.awaitsRepair()).isTrue();

@@ -19,6 +19,7 @@ import io.stowage.server.snapshot.StorageStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -189,7 +190,7 @@ final class MemberProcess {
     private void queryPeers() {
         final boolean hasLeader = ownState().hasLeader();
         nextRoundMs = world.nowMs + (hasLeader ? 500 : world.random.nextInt(100, 300));
-        final Map<Integer, PeerView.Archive> archives = new TreeMap<>();
+        final Map<Integer, Long> logStarts = new TreeMap<>();
         statuses = new ArrayList<>(List.of(ownStatus()));
         for (final Machine other : world.machines) {
             final MemberProcess peer = other.process;
@@ -199,11 +200,11 @@ final class MemberProcess {
                         new PeerView.Reply(peer.ownState(), world.nowNs() + World.nanos(World.QUERY_TIMEOUT_MS), ""));
                 statuses.add(peer.ownStatus());
                 if (!hasLeader && peer.module != null) {
-                    archives.put(other.id, new PeerView.Archive(true, other.log.start));
+                    logStarts.put(other.id, other.log.start);
                 }
             }
         }
-        peers = new PeerView(true, List.copyOf(replies.values()), archives, 0, "");
+        peers = new PeerView(true, List.copyOf(replies.values()), Set.of(), logStarts, 0, "");
     }
 
     /** Does the work of the service, the snapshot schedule and the retention. */

@@ -43,7 +43,7 @@ final class SimulatedWorkers implements MemberActions {
 
     @Override
     public CompletableFuture<Boolean> fetch(final JoinRules.Fetch leader) {
-        final Machine source = world.machines.get(leader.sources().iterator().next());
+        final Machine source = world.machines.get(leader.source());
         return submit(changes, 2_000, () -> {
             final ConsensusModel module = source.module();
             final long snapshot = source.log.newestSnapshot();

@@ -2,6 +2,7 @@ package io.stowage.server.cluster.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.wire.MemberStatus;
 import java.util.List;
 import java.util.UUID;
@@ -46,6 +47,7 @@ class MemberStatusesTest {
         final DirectBuffer frame = StatusFrame.encode(cluster, List.of(status));
 
         assertThat(StatusFrame.decode(cluster, frame, 0, frame.capacity())).isEqualTo(status);
+        assertThat(StatusFrame.schemaVersion(frame, 0)).isEqualTo(MessageHeaderDecoder.SCHEMA_VERSION);
         assertThat(StatusFrame.decode(new UUID(1, 3), frame, 0, frame.capacity()))
                 .isNull();
         for (int length = 0; length < frame.capacity(); length++) {
