@@ -94,6 +94,7 @@ class CopiedDirectoryTest {
     void shouldRaiseTheIdsOfACopyOnceTheLevelIsNoLongerHeld() throws IOException {
         final Path directory = scratch.resolve("server");
         final Path copy = scratch.resolve("copy");
+        TestServers.writeLevel1Journal(directory);
         registerAt(TestServers.context(directory).upgradePolicy(UpgradePolicy.HOLD), 0, 1);
         copy(directory, copy);
         registerAt(TestServers.context(copy).upgradePolicy(UpgradePolicy.HOLD), 0, 1);

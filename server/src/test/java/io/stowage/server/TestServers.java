@@ -6,6 +6,9 @@ import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
 import io.stowage.engine.state.Limits;
 import io.stowage.server.config.IdleStrategyKind;
+import io.stowage.server.host.HostEntryFrames;
+import io.stowage.server.journal.Journal;
+import io.stowage.server.journal.JournalAppender;
 import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +40,20 @@ public final class TestServers {
                 .reserveBytes(0)
                 .minFreeBytes(1 << 20);
         return ctx;
+    }
+
+    /** Writes the journal of a server that version 0.1 has started, which is at feature level 1. */
+    static void writeLevel1Journal(final Path directory) {
+        final HostEntryFrames frames = new HostEntryFrames();
+        final int length = frames.clusterStart(1, 2, 3);
+        try (Journal journal = Journal.open(context(directory).journal().directory(directory))) {
+            final JournalAppender appender = journal.appender();
+            appender.beginBatch(1);
+            appender.append(0, 0, frames.buffer(), 0, length);
+            appender.commit();
+            // Otherwise the directory counts as a copy.
+            journal.lock().sign();
+        }
     }
 
     static StandaloneServer launch(final Path directory) {

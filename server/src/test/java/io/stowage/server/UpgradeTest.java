@@ -22,7 +22,7 @@ class UpgradeTest {
 
     @Test
     void shouldRaiseLevelOnceHoldIsLiftedAndNeverLowerIt() {
-        // a directory as version 0.1 leaves it
+        TestServers.writeLevel1Journal(directory);
         assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(FeatureLevel.V0_1);
         assertThat(levelInMarkFile()).isEqualTo(FeatureLevel.V0_1);
         assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(FeatureLevel.V0_1);
@@ -32,6 +32,12 @@ class UpgradeTest {
 
         assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(FeatureLevel.NEWEST);
         assertThat(levelInMarkFile()).isEqualTo(FeatureLevel.NEWEST);
+    }
+
+    @Test
+    void shouldStartANewStateAtLevel8IfTheLevelIsHeld() {
+        assertThat(levelAfterStart(UpgradePolicy.HOLD)).isEqualTo(FeatureLevel.V0_8);
+        assertThat(levelInMarkFile()).isEqualTo(FeatureLevel.V0_8);
     }
 
     private int levelAfterStart(final UpgradePolicy policy) {

@@ -111,7 +111,6 @@ class AuditTest {
     @Test
     void shouldServePagesToReadersAndNothingElseToBrowsers() throws IOException {
         init("--tls-name", "localhost,console.example");
-        settings.put("upgrade.level", "hold");
         try (var _ = standalone()) {
             assertThat(curl("", 0, "/", "-i")).contains("Basic realm").endsWith("401");
             assertThat(curl("", 0, "/metrics", "-u", "any:" + secret("read-only"), "--compressed"))
@@ -141,7 +140,6 @@ class AuditTest {
                     .endsWith("403");
             assertThat(curl("", 0, "/v1/createPool", "-u", "any:" + secret("operator"), "-d", "{\"name\":\"x\"}"))
                     .endsWith("401");
-            assertThat(as("ada", "audit").err()).contains("needs feature level 5");
         }
     }
 

@@ -107,22 +107,6 @@ class ImportExportTest {
         }
     }
 
-    @Test
-    void shouldRefuseAnImportThatWouldChangeAChunkId() throws IOException {
-        final Path file = Files.writeString(scratch.resolve("state.jsonl"), """
-                {"command":"registerChunk","chunk":5,"ip":"10.0.0.1","port":10201}""");
-
-        assertThat(Cli.run(
-                                "import",
-                                file.toString(),
-                                "--dir",
-                                scratch.resolve("home").toString(),
-                                "-D",
-                                "upgrade.level=hold")
-                        .errorLine(ExitCode.FAILED))
-                .contains("line 1: chunk 5 would become chunk 1");
-    }
-
     private Path imported(final String name, final String lines) throws IOException {
         final Path file = Files.writeString(scratch.resolve(name + ".jsonl"), lines);
         Cli.run("import", file.toString(), "--dir", scratch.resolve(name).toString())

@@ -2,7 +2,6 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.config.UpgradePolicy;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,9 +97,8 @@ class LostStateTest {
     }
 
     @Test
-    void shouldRegisterNothingIfAnOlderFeatureLevelAssignsAnotherId() {
-        try (TestServer server =
-                TestServer.launch(directory, UpgradePolicy.HOLD).withThreeNodes()) {
+    void shouldRegisterNothingIfAnOlderFeatureLevelAssignsAnotherId() throws IOException {
+        try (TestServer server = TestServer.launchAtLevel1(directory).withThreeNodes()) {
             assertThat(server.run("chunk", "register", "10.0.0.9:10201", "--id", "1")
                             .errorLine(ExitCode.FAILED))
                     .contains("nothing was registered", "chunk 1 keeps its address");

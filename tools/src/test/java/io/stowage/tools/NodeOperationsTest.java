@@ -2,8 +2,8 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.config.UpgradePolicy;
 import io.stowage.tools.cli.ExitCode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -256,8 +256,8 @@ class NodeOperationsTest {
     }
 
     @Test
-    void shouldNameRequiredFeatureLevelsAndStillCheckRemovals(@TempDir final Path other) {
-        try (TestServer held = TestServer.launch(other, UpgradePolicy.HOLD).withThreeNodes()) {
+    void shouldNameRequiredFeatureLevelsAndStillCheckRemovals(@TempDir final Path other) throws IOException {
+        try (TestServer held = TestServer.launchAtLevel1(other).withThreeNodes()) {
             for (final String command : List.of("rebalance status", "node drain n1", "node may-stop n1")) {
                 assertThat(held.run(command.split(" ")).errorLine(ExitCode.FAILED))
                         .contains("needs feature level 3");
@@ -267,6 +267,7 @@ class NodeOperationsTest {
                 assertThat(held.run(command.split(" ")).errorLine(ExitCode.FAILED))
                         .contains("needs feature level 4");
             }
+            assertThat(held.run("audit").errorLine(ExitCode.FAILED)).contains("needs feature level 5");
             held.run("alloc", "--replicas", "3", "--count", "7", "--thick", "--segment-size", "100GiB")
                     .text();
             assertThat(held.run("node", "remove", "n3", "--yes").errorLine(ExitCode.FAILED))

@@ -2,7 +2,6 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.server.config.UpgradePolicy;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,8 +66,7 @@ class PoolSettingsCommandTest {
 
     @Test
     void shouldChangeNothingBelowFeatureLevel8() throws IOException {
-        ScenarioJournal.write(scratch, "{\"tick\":1}\n");
-        try (TestServer server = TestServer.launch(scratch, UpgradePolicy.HOLD)) {
+        try (TestServer server = TestServer.launchAtLevel1(scratch)) {
             assertThat(server.run("config", "set", SLOTS, "1", "--pool", "default")
                             .errorLine(ExitCode.FAILED))
                     .contains("--pool needs feature level 8");

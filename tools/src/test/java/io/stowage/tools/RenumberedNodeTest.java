@@ -8,7 +8,6 @@ import io.stowage.client.SessionContext;
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.faults.FreePorts;
-import io.stowage.server.config.UpgradePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +57,7 @@ class RenumberedNodeTest {
 
     @Test
     void shouldKeepTheIdOnDiskIfAnOlderFeatureLevelMatchesByAddress() throws IOException, InterruptedException {
-        try (TestServer server = TestServer.launch(directory.resolve("server"), UpgradePolicy.HOLD)) {
+        try (TestServer server = TestServer.launchAtLevel1(directory.resolve("server"))) {
             final Path data = Files.createDirectory(directory.resolve("a"));
             runAgent(server, "store1", "127.0.0.11", "a");
             final ChunkClient.Context renumbered = new ChunkClient.Context()

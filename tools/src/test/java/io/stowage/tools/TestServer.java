@@ -9,6 +9,7 @@ import io.stowage.engine.state.Limits;
 import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.standalone.StandaloneServer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,12 @@ public final class TestServer implements AutoCloseable {
     /** Starts a server on a free loopback UDP port, with generous timeouts. */
     public static TestServer launch(final Path directory) {
         return launch(directory, UpgradePolicy.AUTO);
+    }
+
+    /** Starts a server on a journal as version 0.1 writes it, and holds that feature level. */
+    static TestServer launchAtLevel1(final Path directory) throws IOException {
+        ScenarioJournal.write(directory, "{\"tick\":1}\n");
+        return launch(directory, UpgradePolicy.HOLD);
     }
 
     public static TestServer launch(final Path directory, final UpgradePolicy policy) {

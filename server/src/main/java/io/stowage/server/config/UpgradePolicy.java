@@ -16,4 +16,9 @@ public enum UpgradePolicy {
     public int agreedLevel(final int inForce) {
         return this == HOLD ? inForce : FeatureLevel.NEWEST;
     }
+
+    /** Returns the level at which a new cluster starts: for HOLD that of the last release, otherwise the newest. */
+    public int firstLevel() {
+        return agreedLevel(FeatureLevel.V0_8);
+    }
 }

@@ -69,6 +69,13 @@ public final class FeatureLevelUpgrade {
         return level;
     }
 
+    /** Gives a standalone server's new state its first feature level, and returns that. */
+    public int raiseToFirstLevel(final Entry entry) {
+        final int level = policy.firstLevel();
+        raise(level, FeatureLevel.release(level), entry);
+        return level;
+    }
+
     /**
      * Raises the feature level: first in the directory's mark file, then in the log through {@code entry}. Returns
      * false, and does nothing, if it is already at least that high.

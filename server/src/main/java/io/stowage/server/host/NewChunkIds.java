@@ -30,7 +30,7 @@ public final class NewChunkIds {
     }
 
     /** Returns the seconds since 2020, a number that sequentially assigned chunk IDs do not reach. */
-    public static long byClock(final long timeMs) {
+    private static long byClock(final long timeMs) {
         return Math.clamp(TimeUnit.MILLISECONDS.toSeconds(timeMs - EPOCH_2020_MS), 1, Integer.MAX_VALUE);
     }
 }

@@ -100,14 +100,15 @@ record RecoveredState(
                 entries.addClusterStart(
                         batch, high, low, ctx.sessions().random().nextLong());
                 if (ctx.startAfresh().length > 0) {
-                    entries.addStartAfresh(batch, firstChunkAfresh(ctx, engine), ctx.startAfresh());
+                    entries.addStartAfresh(batch, firstNewChunk(ctx, engine), ctx.startAfresh());
                 }
             }
             final FeatureLevelUpgrade upgrade = new FeatureLevelUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
             upgrade.markLoaded();
             final LoggedLimits limits = ctx.configuredLimits();
-            final int level =
-                    upgrade.raiseStandalone((raised, release) -> entries.addRaiseLevel(batch, raised, release, limits));
+            final FeatureLevelUpgrade.Entry raise =
+                    (raised, release) -> entries.addRaiseLevel(batch, raised, release, limits);
+            final int level = engine.isStarted() ? upgrade.raiseStandalone(raise) : upgrade.raiseToFirstLevel(raise);
             if (engine.level() >= FeatureLevel.V0_6 && !limits.equals(engine.loggedLimits())) {
                 entries.addRaiseLevel(batch, level, FeatureLevel.release(level), limits);
             }
@@ -209,17 +210,6 @@ record RecoveredState(
 
     private static long firstNewChunk(final StandaloneServer.Context ctx, final Engine engine) {
         return NewChunkIds.first(engine, ctx.epochClock().time(), ctx.sessions().random());
-    }
-
-    /**
-     * Returns the first ID for new chunks after a restart from an empty state: clock-based, plus a random jump unless
-     * {@code upgrade.level} is hold. An old feature level accepts returning chunks only with IDs below this one, so
-     * there it must increase with each restart.
-     */
-    private static long firstChunkAfresh(final StandaloneServer.Context ctx, final Engine engine) {
-        return ctx.upgradePolicy() == UpgradePolicy.HOLD
-                ? NewChunkIds.byClock(ctx.epochClock().time())
-                : firstNewChunk(ctx, engine);
     }
 
     private static UUID clusterOf(final StandaloneServer.Context ctx, final Engine engine) {

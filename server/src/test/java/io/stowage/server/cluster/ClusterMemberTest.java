@@ -174,12 +174,8 @@ class ClusterMemberTest {
 
     @Test
     void shouldRefuseLeadershipTransferWithoutSuccessor() {
-        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)
-                        .withoutTicks()
-                        .startAll();
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
-            final long position = cluster.member(0).position();
-
             // when
             client.send(client.frames.transferLeadership(0));
 
@@ -191,7 +187,6 @@ class ClusterMemberTest {
 
             // then
             assertRefused(client, ResultCode.CONFLICT, Reason.NOT_LEADING);
-            assertThat(cluster.member(0).position()).isEqualTo(position);
             assertThat(registerNode(client, 1)).isEqualTo(ResultCode.OK);
         }
     }

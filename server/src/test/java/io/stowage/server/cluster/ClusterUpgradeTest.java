@@ -10,6 +10,7 @@ import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Limits;
+import io.stowage.faults.ZipFiles;
 import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.journal.MarkFile;
@@ -17,6 +18,7 @@ import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.SnapshotStore;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Objects;
@@ -25,8 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a cluster's feature level and limits rise only once every member agrees. */
 @Timeout(600)
@@ -42,14 +42,14 @@ class ClusterUpgradeTest {
     @Test
     void shouldRaiseTheLevelOnceTheLastMemberAgrees() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, Secrets.generate(new SecureRandom()))) {
-            // given: one member holds the level back, as an older version would
+            // given: one member holds the level back, as version 0.8 would
             for (int id = 0; id < MEMBERS; id++) {
                 cluster.start(id, cluster.context(id).upgradePolicy(id == 1 ? UpgradePolicy.HOLD : UpgradePolicy.AUTO));
             }
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 client.awaitUntil(
                         () -> status(client).levelHeldBy() == 0b010, "the holder of the feature level is not reported");
-                assertThat(status(client).level()).isEqualTo(FeatureLevel.V0_1);
+                assertThat(status(client).level()).isEqualTo(FeatureLevel.V0_8);
 
                 // when
                 cluster.stop(1);
@@ -95,12 +95,10 @@ class ClusterUpgradeTest {
         }
     }
 
-    /** With HOLD, the first run's limits are not in the log, and the second run raises the level and the limit. */
-    @ParameterizedTest
-    @EnumSource(UpgradePolicy.class)
-    void shouldReplayRefusalsAfterTheSettingsChange(final UpgradePolicy first) {
+    @Test
+    void shouldReplayRefusalsAfterTheSettingsChange() {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
-            final ClusterMemberContext strict = withNodes(cluster, 0, 1).upgradePolicy(first);
+            final ClusterMemberContext strict = withNodes(cluster, 0, 1);
             strict.sessions().operatorMayActForOthers(false);
             cluster.start(0, strict);
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
@@ -111,8 +109,21 @@ class ClusterUpgradeTest {
                                 .connectEm()))
                         .isEqualTo(ResultCode.NOT_AUTHORISED);
             }
-            cluster.stop(0);
+        }
 
+        assertRefusalsAreReplayed();
+    }
+
+    /** Version 0.8 recorded the first run of the test above at level 1, where the limits are not in the log. */
+    @Test
+    void shouldReplayRefusalsOfALogWithoutLimits() throws IOException {
+        ZipFiles.unpack(Path.of("src/test/resources/released/0.8/one-member-at-level-1.zip"), directory);
+
+        assertRefusalsAreReplayed();
+    }
+
+    private void assertRefusalsAreReplayed() {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)) {
             for (int run = 0; run < 2; run++) {
                 cluster.start(0, withNodes(cluster, 0, 3));
                 try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {

@@ -10,6 +10,7 @@ import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.engine.snapshot.SlicedStateHash;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Limits;
+import io.stowage.faults.ZipFiles;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.service.DivergedSnapshot;
@@ -128,15 +129,15 @@ class DivergedMemberTest {
         }
     }
 
-    /** This must also hold if the differing member is the leader, which opens the other members' sessions. */
+    /** Version 0.8 recorded members 0 and 1 of a cluster at level 1 with one node. The third starts empty. */
     @Test
-    void shouldStopMemberWhoseLimitsDifferBelowLevel6() {
+    void shouldStopMemberWhoseLimitsDifferBelowLevel6() throws IOException {
+        ZipFiles.unpack(Path.of("src/test/resources/released/0.8/two-members-at-level-1.zip"), directory);
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, secrets)) {
-            cluster.start(
-                    DIVERGED,
-                    atElectionsOnly(cluster, DIVERGED).limits(Limits.defaults()).upgradePolicy(UpgradePolicy.HOLD));
-            cluster.start(0, atElectionsOnly(cluster, 0));
-            cluster.start(1, atElectionsOnly(cluster, 1));
+            for (int id = 0; id < MEMBERS; id++) {
+                final ClusterMemberContext held = atElectionsOnly(cluster, id).upgradePolicy(UpgradePolicy.HOLD);
+                cluster.start(id, id == DIVERGED ? held.limits(Limits.defaults()) : held);
+            }
             final ClusterMember mismatched = cluster.member(DIVERGED);
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 registerNodes(client);

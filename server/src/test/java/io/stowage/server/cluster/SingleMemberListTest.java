@@ -62,19 +62,14 @@ class SingleMemberListTest {
     }
 
     @Test
-    void shouldRefuseMismatchedListWithoutChangingState() {
-        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE)
-                        .withoutTicks()
-                        .startAll();
+    void shouldRefuseMismatchedListWithoutChangingIt() {
+        try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll();
                 RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
-            final long position = cluster.member(0).position();
-
             client.send(client.frames.memberList(1, "", ""));
             assertReply(client, ResultCode.CONFLICT, Reason.MEMBER_COUNT);
             client.send(client.frames.memberList(1, "10.0.0.9"));
             assertReply(client, ResultCode.CONFLICT, Reason.NAME_NOT_MOVABLE);
 
-            assertThat(cluster.member(0).position()).isEqualTo(position);
             assertThat(queryMemberList(client).generation()).isZero();
         }
     }

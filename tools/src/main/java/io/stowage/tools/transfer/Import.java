@@ -206,7 +206,6 @@ public final class Import implements Runnable {
                                     + "; correct it, and run the command again");
                 }
                 if (line.contains("registerChunk") && !reply.isEmpty()) {
-                    requireId(number, read(number, line), read(number, reply));
                     requireUnique(number, read(number, line), read(number, reply), registered);
                 }
             }
@@ -242,15 +241,6 @@ public final class Import implements Runnable {
                 ? "there is no pool '" + line.path("pool").asString("") + "'"
                 : reply.path("message").asString("") + " ("
                         + reply.path("result").asString("") + ')';
-    }
-
-    private void requireId(final int number, final JsonNode line, final JsonNode reply) {
-        final long wanted = line.path("chunk").asLong(0);
-        final long given = reply.path("chunk").asLong(wanted);
-        if (wanted != 0 && given != wanted) {
-            throw new ToolException(file + ", line " + number + ": chunk " + wanted + " would become chunk " + given
-                    + "; give it an address of its own, and import without upgrade.level = hold");
-        }
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.common.config.Settings;
 import io.stowage.faults.FreePorts;
+import io.stowage.faults.ZipFiles;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.snapshot.LimitsFile;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.UUID;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,20 +23,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(300)
 class RaisedLimitRestoreTest {
-    private final String cluster = UUID.randomUUID().toString();
+    private static final String CLUSTER = "00000000-0000-0001-0000-000000000002";
+
     private final String members = "0=localhost:" + FreePorts.inARow(MemberEndpoints.PORTS);
 
     @TempDir
     private Path scratch;
 
+    /** Version 0.8 recorded the member at level 1 with {@code limits.pools = 2}, and the pools "first" and "refused". */
     @Test
     void shouldFindTheOldLimitsInTheLog() throws IOException {
         final Path data = Files.createDirectory(scratch.resolve("data"));
-        try (ClusterMember _ = launch(data, "hold", 2)) {
-            createPool(data, "first").text();
-            assertThat(createPool(data, "refused").status()).isNotZero();
-        }
-        try (ClusterMember member = launch(data, "auto", 3)) {
+        ZipFiles.unpack(Path.of("src/test/resources/member-with-two-pools.zip"), data);
+        try (ClusterMember member = launch(data)) {
             while (createPool(data, "second").status() != 0) {
                 assertThat(member.isRunning()).isTrue();
             }
@@ -57,16 +56,15 @@ class RaisedLimitRestoreTest {
         return Cli.run("pool", "create", name, "--timeout=60", "--dir=" + data);
     }
 
-    private ClusterMember launch(final Path data, final String level, final int pools) throws IOException {
+    private ClusterMember launch(final Path data) throws IOException {
         final Path file = Files.writeString(data.resolve(Settings.FILE), """
                 server.cluster-id = "%s"
                 cluster { members = "%s", member = 0, log-term-bytes = 8MiB, log-segment-bytes = 8MiB }
-                upgrade.level = %s
-                limits.pools = %s
+                limits.pools = 3
                 snapshot.interval-bytes = 0
                 admin.endpoint = none
                 media.liveness-timeout = 60s
-                """.formatted(cluster, members, level, pools));
+                """.formatted(CLUSTER, members));
         return ClusterMember.launch(ServerSettings.memberContext(Settings.load(file, Map.of()), data, 0));
     }
 }

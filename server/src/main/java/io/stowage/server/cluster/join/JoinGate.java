@@ -7,7 +7,6 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.client.ClusterEvent;
 import io.stowage.codecs.wire.DriverTime;
 import io.stowage.codecs.wire.FileErrors;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.aeron.Abstention;
 import io.stowage.server.aeron.BallotBackoff;
 import io.stowage.server.aeron.GuardedModule;
@@ -22,7 +21,6 @@ import io.stowage.server.cluster.log.LossMarker;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.session.InitialRules;
 import io.stowage.server.config.Key;
-import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.driver.DatagramFilter;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.lifecycle.ResourceStack;
@@ -31,7 +29,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -101,13 +98,15 @@ public final class JoinGate implements AutoCloseable {
                     ? new ClusterIdentity(ctx.clusterId(), 0, 0)
                     : ClusterIdentity.read(files, ctx.clusterId());
             own = new OwnState(
-                    ctx.memberId(), identity, log, files.votedTerm().orElse(LogState.NO_TERM), member.storage());
+                    ctx.memberId(),
+                    identity,
+                    log,
+                    files.votedTerm().orElse(LogState.NO_TERM),
+                    new InitialRules(ctx.upgradePolicy().firstLevel(), ctx.configuredLimits()),
+                    member.storage());
         } catch (final IOException e) {
             throw failure(e);
         }
-        own.offer = ctx.upgradePolicy() == UpgradePolicy.AUTO
-                ? new InitialRules(FeatureLevel.NEWEST, ctx.configuredLimits())
-                : null;
         terms = new TermGuard(
                 ctx.elections().queryTimeoutNs() + ctx.elections().longestCandidateTimeoutNs(),
                 canCandidateHide() ? BallotBackoff.LONGEST_NS : 0);
@@ -227,8 +226,8 @@ public final class JoinGate implements AutoCloseable {
         CloseHelper.close(port);
     }
 
-    /** Returns the level and limits with which a new cluster starts, or empty if it must start at feature level 1. */
-    public Optional<InitialRules> initialRules() {
+    /** Returns the level and limits with which a new cluster starts. */
+    public InitialRules initialRules() {
         return Objects.requireNonNull(watch).initialRules();
     }
 
@@ -245,8 +244,7 @@ public final class JoinGate implements AutoCloseable {
         final long withMajorityNs = ctx.config().isSet(Key.CLUSTER_STARTUP_CANVASS_TIMEOUT)
                 ? remainingNs
                 : Math.min(remainingNs, INTACT_MAJORITY_TIMEOUTS * shortestNs);
-        final BallotBackoff ballots =
-                new BallotBackoff(ctx.elections().candidateTimeoutNs(), flushNs);
+        final BallotBackoff ballots = new BallotBackoff(ctx.elections().candidateTimeoutNs(), flushNs);
         return time -> {
             if (own.observe(module)) {
                 current.wake();

@@ -8,12 +8,11 @@ import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.session.InitialRules;
 import io.stowage.server.snapshot.StorageStatus;
-import org.jspecify.annotations.Nullable;
 
 /** This member's {@link PeerState}: what recovery found on disk, and what the consensus module has done since. Thread-safe. */
 final class OwnState {
-    /** The level and limits with which this member would start a new cluster; null if it holds the feature level. */
-    volatile @Nullable InitialRules offer;
+    /** The level and limits with which this member would start a new cluster. */
+    final InitialRules offer;
 
     private final int member;
     private final StorageStatus storage;
@@ -30,7 +29,9 @@ final class OwnState {
             final ClusterIdentity identity,
             final LogState log,
             final long votedTerm,
+            final InitialRules offer,
             final StorageStatus storage) {
+        this.offer = offer;
         this.storage = storage;
         this.member = member;
         this.identity = identity;

@@ -3,7 +3,6 @@ package io.stowage.server.cluster.join;
 import io.aeron.protocol.HeaderFlyweight;
 import io.stowage.codecs.LimitValuesDecoder;
 import io.stowage.codecs.LimitValuesEncoder;
-import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.LoggedLimits;
 import io.stowage.server.cluster.log.LogState.Condition;
 import io.stowage.server.cluster.members.ListedHosts;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param token identifies a query, and is repeated in its reply.
  * @param duplicateAddress in a reply, the address of another process that recently used the requester's member ID; otherwise empty.
- * @param offer in a reply, the level and limits with which the member would start a new cluster; null if it needs feature level 1.
+ * @param offer in a reply, the level and limits with which the member would start a new cluster; null from a member up to 0.8 that holds the level.
  * @param abstains in a reply, whether the member is no candidate for now.
  */
 record PeerMessage(

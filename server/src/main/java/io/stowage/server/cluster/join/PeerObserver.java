@@ -2,20 +2,22 @@ package io.stowage.server.cluster.join;
 
 import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
-import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.session.InitialRules;
 import io.stowage.server.encryption.EncryptionWatch;
 import io.stowage.server.lifecycle.PeriodicTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,21 +106,17 @@ final class PeerObserver implements AutoCloseable {
         return hasIntactMajority;
     }
 
-    /**
-     * Returns the level and limits for a new cluster that suit every member seen so far, or empty if they are no majority, or if
-     * one holds the feature level or runs a release before 0.6. Thread-safe.
-     */
-    Optional<InitialRules> initialRules() {
-        Optional<InitialRules> common = Optional.ofNullable(own.offer);
-        int count = 1;
+    /** Returns the level and limits for a new cluster that suit every member seen so far. Thread-safe. */
+    InitialRules initialRules() {
+        final Set<Integer> tooOld = filter.versions().tooOld();
+        final List<@Nullable InitialRules> offers = new ArrayList<>();
         for (final PeerMessage reply : probe.lastReplies()) {
-            if (own.get().isOfSameCluster(reply.state())) {
-                final InitialRules offer = reply.offer();
-                common = offer == null ? Optional.empty() : common.map(offer::min);
-                count++;
+            if (own.get().isOfSameCluster(reply.state())
+                    && !tooOld.contains(reply.state().member())) {
+                offers.add(reply.offer());
             }
         }
-        return count > ctx.members().size() / 2 ? common : Optional.empty();
+        return own.offer.commonWith(offers, ctx.members().size());
     }
 
     private boolean needsArchiveOf(final int id) {
@@ -127,7 +125,8 @@ final class PeerObserver implements AutoCloseable {
                 rules().lastKnown().stream().filter(each -> each.member() == id).findFirst();
         return state.activity() != PeerState.Activity.WAITING
                 && System.nanoTime() - hadLeaderAtNs > CATCH_UP_NS
-                && peer.map(each -> each.isVoting() && state.isOfSameCluster(each)).orElse(true);
+                && peer.map(each -> each.isVoting() && state.isOfSameCluster(each))
+                        .orElse(true);
     }
 
     private void check() {
@@ -198,7 +197,13 @@ final class PeerObserver implements AutoCloseable {
         // The key exchange may use up the first round.
         final boolean isFirstRoundOver = ++rounds >= (probe.encryption().isEnabled() ? 2 : 1);
         final Set<Integer> reported = view.tooOld();
-        view = new PeerView(isFirstRoundOver, probe.timedReplies(), filter.versions().tooOld(), logStarts, probe.refusingCount(), addressChange);
+        view = new PeerView(
+                isFirstRoundOver,
+                probe.timedReplies(),
+                filter.versions().tooOld(),
+                logStarts,
+                probe.refusingCount(),
+                addressChange);
         if (!reported.containsAll(view.tooOld())) {
             LOGGER.error("{}", view.refusal());
         }

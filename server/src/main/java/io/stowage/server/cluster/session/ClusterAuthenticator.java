@@ -10,12 +10,12 @@ import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.ProofFrame;
 import io.stowage.server.session.SessionContext;
 import java.util.LinkedHashMap;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates clients for Aeron Cluster, using {@link Admission}. It checks only credentials; the service reports
@@ -52,7 +52,7 @@ public final class ClusterAuthenticator implements Authenticator {
     private final LinkedHashMap<Long, Handshake> handshakes = new LinkedHashMap<>();
     private final ConnectFrame connect = new ConnectFrame();
     private final ProofFrame answer = new ProofFrame();
-    private Supplier<Optional<InitialRules>> initialRules = Optional::empty;
+    private Supplier<@Nullable InitialRules> initialRules = () -> null;
 
     /** The state of a handshake in progress. */
     private static final class Handshake {
@@ -86,7 +86,7 @@ public final class ClusterAuthenticator implements Authenticator {
     }
 
     /** Sets the source of the limits that sessions carry while the cluster has no state. */
-    public void initialRules(final Supplier<Optional<InitialRules>> source) {
+    public void initialRules(final Supplier<@Nullable InitialRules> source) {
         initialRules = source;
     }
 
@@ -179,7 +179,7 @@ public final class ClusterAuthenticator implements Authenticator {
                 handshake.identity.kind(),
                 handshake.identity.secretId(),
                 settings.relayedOrigins().of(handshake.claim.incarnation(), handshake.identity.kind()),
-                isStarted.getAsBoolean() ? null : initialRules.get().orElse(null));
+                isStarted.getAsBoolean() ? null : initialRules.get());
         if (sessionProxy.authenticate(principal.encode())) {
             settings.refusals().note(handshake.claim, NO_ADDRESS, null);
             handshakes.remove(sessionProxy.sessionId());

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param credential how the client authenticated.
  * @param secretId the hash of its secret.
  * @param origin the name and address of a TLS client.
- * @param initialRules the level and limits with which the first session starts a cluster; null for level 1.
+ * @param initialRules the level and limits with which the first session starts a cluster; null in later sessions, and if an
+ *     earlier release started it at level 1.
  */
 public record Principal(
         long clusterHigh,

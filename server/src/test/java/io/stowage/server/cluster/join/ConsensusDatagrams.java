@@ -28,6 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Valid datagrams for a member's consensus port, as seeds for a fuzzer. */
 public final class ConsensusDatagrams {
     static final ClusterIdentity IDENTITY = new ClusterIdentity(new UUID(1, 2), 7, 11);
+    static final InitialRules OFFER = new InitialRules(
+            FeatureLevel.V0_8, new LoggedLimits(new Limits(64, 64, 4, 64, 4, 256, 64, 256), 4_096, false));
 
     private static final int MAX_LENGTH = 512;
 
@@ -39,8 +41,6 @@ public final class ConsensusDatagrams {
         final long foreignTag = new ClusterIdentity(new UUID(1, 3), 7, 11).tag();
         final PeerState peer = stateOf(1).get();
         final ListedHosts hosts = new ListedHosts(3, Map.of(1, "beta"));
-        final InitialRules offer = new InitialRules(
-                FeatureLevel.V0_6, new LoggedLimits(new Limits(64, 64, 4, 64, 4, 256, 64, 256), 4_096, false));
         return List.of(
                 datagram(sessionId, tag, append(TERM), append(TERM - 1)),
                 datagram(sessionId, tag, canvass(TERM - 1)),
@@ -49,14 +49,14 @@ public final class ConsensusDatagrams {
                 datagram(sessionId, 0, append(TERM)),
                 datagram(sessionId, 0, backupQuery()),
                 PeerMessage.query(42, peer, hosts).encode().array(),
-                new PeerMessage(true, 42, peer, hosts, "192.0.2.1", offer, true)
+                new PeerMessage(true, 42, peer, hosts, "192.0.2.1", OFFER, true)
                         .encode()
                         .array());
     }
 
     static OwnState stateOf(final int member) {
         final LogState log = new LogState(LogState.Condition.INTACT, TERM, TERM_START, "");
-        return new OwnState(member, IDENTITY, log, TERM, new StorageStatus());
+        return new OwnState(member, IDENTITY, log, TERM, OFFER, new StorageStatus());
     }
 
     private static byte[] append(final long term) {

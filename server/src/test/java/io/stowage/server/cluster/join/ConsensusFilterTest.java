@@ -63,13 +63,16 @@ class ConsensusFilterTest {
 
     @Test
     void shouldDropUntaggedMessagesExceptOfBackupsAndNoteTheirSender() {
-        assertThat(filter.accepts(PORT, frame(BackupQueryDecoder.TEMPLATE_ID), LENGTH)).isTrue();
+        assertThat(filter.accepts(PORT, frame(BackupQueryDecoder.TEMPLATE_ID), LENGTH))
+                .isTrue();
         assertThat(filter.accepts(PORT, messagesOf(1).getFirst(), LENGTH)).isFalse();
         assertThat(filter.versions().tooOld()).containsExactly(1);
 
         filter.versions().onOffer(1, FeatureLevel.NEWEST);
         assertThat(filter.accepts(PORT, messagesOf(1).getFirst(), LENGTH)).isFalse();
-        assertThat(filter.versions().tooOld()).as("the sender is of another cluster").isEmpty();
+        assertThat(filter.versions().tooOld())
+                .as("the sender is of another cluster")
+                .isEmpty();
     }
 
     @Test
@@ -107,22 +110,38 @@ class ConsensusFilterTest {
         for (final UnsafeBuffer frame : messagesOf(member)) {
             filterOf(OURS).onSend(frame.byteBuffer());
             assertThat(filter.accepts(PORT, frame, LENGTH)).isTrue();
-            heard += new MessageHeaderDecoder().wrap(frame, DataHeaderFlyweight.HEADER_LENGTH).templateId() == 0 ? 0 : 1;
+            heard += new MessageHeaderDecoder()
+                                    .wrap(frame, DataHeaderFlyweight.HEADER_LENGTH)
+                                    .templateId()
+                            == 0
+                    ? 0
+                    : 1;
         }
         return heard;
     }
 
     private static List<UnsafeBuffer> messagesOf(final int member) {
-        final List<UnsafeBuffer> frames = Stream.generate(() -> frame(0)).limit(MESSAGES).toList();
+        final List<UnsafeBuffer> frames =
+                Stream.generate(() -> frame(0)).limit(MESSAGES).toList();
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
         final int at = DataHeaderFlyweight.HEADER_LENGTH;
-        new CanvassPositionEncoder().wrapAndApplyHeader(frames.get(0), at, header).followerMemberId(member);
+        new CanvassPositionEncoder()
+                .wrapAndApplyHeader(frames.get(0), at, header)
+                .followerMemberId(member);
         new RequestVoteEncoder().wrapAndApplyHeader(frames.get(1), at, header).candidateMemberId(member);
         new VoteEncoder().wrapAndApplyHeader(frames.get(2), at, header).followerMemberId(member);
-        new NewLeadershipTermEncoder().wrapAndApplyHeader(frames.get(3), at, header).leaderMemberId(member);
-        new AppendPositionEncoder().wrapAndApplyHeader(frames.get(4), at, header).followerMemberId(member);
-        new CommitPositionEncoder().wrapAndApplyHeader(frames.get(5), at, header).leaderMemberId(member);
-        new CatchupPositionEncoder().wrapAndApplyHeader(frames.get(6), at, header).followerMemberId(member);
+        new NewLeadershipTermEncoder()
+                .wrapAndApplyHeader(frames.get(3), at, header)
+                .leaderMemberId(member);
+        new AppendPositionEncoder()
+                .wrapAndApplyHeader(frames.get(4), at, header)
+                .followerMemberId(member);
+        new CommitPositionEncoder()
+                .wrapAndApplyHeader(frames.get(5), at, header)
+                .leaderMemberId(member);
+        new CatchupPositionEncoder()
+                .wrapAndApplyHeader(frames.get(6), at, header)
+                .followerMemberId(member);
         return frames;
     }
 
@@ -248,6 +267,12 @@ class ConsensusFilterTest {
     }
 
     private static OwnState stateOf(final ClusterIdentity identity) {
-        return new OwnState(0, identity, new LogState(LogState.Condition.INTACT, 1, 0, ""), 1, new StorageStatus());
+        return new OwnState(
+                0,
+                identity,
+                new LogState(LogState.Condition.INTACT, 1, 0, ""),
+                1,
+                ConsensusDatagrams.OFFER,
+                new StorageStatus());
     }
 }

@@ -121,6 +121,7 @@ class ReusedAddressTest {
                 IDENTITY,
                 new LogState(LogState.Condition.INTACT, 1, 0, ""),
                 LogState.NO_TERM,
+                ConsensusDatagrams.OFFER,
                 new StorageStatus());
         state.markStarting();
         return state;
