@@ -563,11 +563,8 @@ class KeeperTest {
                         failure -> assertThat(failure.result()).isEqualTo(ResultCode.NO_SPACE));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldGrantABurstOfThinExtentsThatIsLargerThanTheDisks(final boolean isServerOld) {
-        store.omitsRefusalReason = isServerOld;
-
+    @Test
+    void shouldGrantABurstOfThinExtentsThatIsLargerThanTheDisks() {
         final List<CompletableFuture<Extent>> burst = Stream.generate(
                         () -> store.allocate(ExtentKind.replicas(THIN, 10 * MIB, 3)))
                 .limit(100)
@@ -594,17 +591,15 @@ class KeeperTest {
                         failure -> assertThat(failure.reason()).isEqualTo(Reason.CHUNKS_FULL));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldFailInAFullThinPoolEvenIfAChunkIsUnresponsive(final boolean isServerOld) {
-        store.omitsRefusalReason = isServerOld;
+    @Test
+    void shouldFailInAFullThinPoolEvenIfAChunkIsUnresponsive() {
         store.thinUsedBytes = 180 * MIB;
         store.runFor(2_000);
         store.disks.of(1).isUp = false;
         store.runFor(20_000);
 
         final CompletableFuture<Extent> extent = store.allocate(ExtentKind.replicas(THIN, MIB, 3));
-        store.runFor(isServerOld ? 32_000 : 1_000);
+        store.runFor(1_000);
 
         assertThat(extent).isCompletedExceptionally();
     }

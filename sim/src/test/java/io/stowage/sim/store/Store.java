@@ -30,7 +30,6 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.MoveNodeEncoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
-import io.stowage.codecs.ReserveForAllocationReplyDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
@@ -115,9 +114,6 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
 
     /** The number of segment moves that the keeper has requested for rebalancing. */
     public long requestedForBalance;
-
-    /** Whether allocation replies imitate a 0.2 server, which gives no reason for a refusal. */
-    public boolean omitsRefusalReason;
 
     public LocalEngine server;
     public Keeper keeper;
@@ -370,13 +366,7 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
     @Override
     public void onReply(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
         if (sessionId == session) {
-            final UnsafeBuffer frame = copyOf(buffer, offset, length);
-            if (omitsRefusalReason
-                    && new MessageHeaderDecoder().wrap(frame, 0).templateId()
-                            == ReserveForAllocationReplyDecoder.TEMPLATE_ID) {
-                new MessageHeaderEncoder().wrap(frame, 0).version(2);
-            }
-            toClient.add(frame);
+            toClient.add(copyOf(buffer, offset, length));
         }
     }
 
