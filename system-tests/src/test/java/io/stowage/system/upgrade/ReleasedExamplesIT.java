@@ -48,7 +48,7 @@ class ReleasedExamplesIT {
         final Path project = scratch.resolve("project");
         try (TutorialProject tutorial = new TutorialProject(manual.file("docs/coding/tutorial.md"), project)) {
             ReleasedManual.compile(project.resolve("src/main"), project.resolve("target/classes"));
-            linkTheSdkInto(project.resolve("target/dependency"));
+            copyTheSdkInto(project.resolve("target/dependency"));
 
             tutorial.run(writeLauncher().toString());
         }
@@ -92,7 +92,7 @@ class ReleasedExamplesIT {
         final Path classes = scratch.resolve("classes");
         ReleasedManual.compile(manual.file("examples/src/main/java"), classes);
         // The example's script expects a built checkout around it.
-        final Path jar = linkTheSdkInto(manual.file("examples/target/lib")).resolve("examples.jar");
+        final Path jar = copyTheSdkInto(manual.file("examples/target/lib")).resolve("examples.jar");
         ToolProvider.findFirst("jar")
                 .orElseThrow()
                 .run(System.out, System.err, "-cf", jar.toString(), "-C", classes.toString(), ".");
@@ -208,11 +208,11 @@ class ReleasedExamplesIT {
     }
 
     /** Gives a directory the libraries that this build's examples run with, and returns it. */
-    private static Path linkTheSdkInto(final Path directory) throws IOException {
+    private static Path copyTheSdkInto(final Path directory) throws IOException {
         Files.createDirectories(directory);
         for (final Path jar : ReleasedManual.find(ROOT.resolve("examples/target/lib"), ".jar")) {
             if (!jar.getFileName().toString().startsWith("stowage-examples-")) {
-                Files.createSymbolicLink(directory.resolve(jar.getFileName()), jar);
+                Files.copy(jar, directory.resolve(jar.getFileName()));
             }
         }
         return directory;
