@@ -78,17 +78,13 @@ public final class StateCopy {
                             .flatMap(pool -> new MoveQueries(server).targets(pool.pool(), pool.tier()).stream())
                             .filter(row -> row.role() == BalanceRole.LEFT_OUT && row.capacityBytes() > 0)
                             .forEach(row -> excludedFromBalance.add(row.chunk()));
-        } else if (reportsWidths()) {
+        } else {
             new CapacityQueries(server)
                     .worstLosses().stream()
                             .filter(row -> row.widest() > 0)
                             .forEach(row ->
                                     widthsByPoolAndTier.put(List.of(row.pool(), row.tier()), 1L << row.widest()));
         }
-    }
-
-    private boolean reportsWidths() {
-        return featureLevels.newestLevel() >= FeatureLevel.V0_3;
     }
 
     /**
@@ -113,8 +109,7 @@ public final class StateCopy {
      */
     public static Sandbox ofServer(final BlockingQueries server) {
         final StateCopy copy = new StateCopy(server, Set.of(), Map.of());
-        final List<HeadroomRow> headrooms =
-                copy.reportsWidths() ? new CapacityQueries(UnlicensedChannel.around(server)).headroom() : List.of();
+        final List<HeadroomRow> headrooms = new CapacityQueries(UnlicensedChannel.around(server)).headroom();
         final Sandbox sandbox = copy.build(0);
         sandbox.reported(DataSafety.of(server));
         copy.note(sandbox.notes());
@@ -274,10 +269,6 @@ public final class StateCopy {
                 .anyMatch(space -> space.allocated() != space.thick())) {
             notes.add(
                     "Thin and reserved space counts as thick, with the bytes that it takes now; plan on the data directory for the exact state.");
-        }
-        if (!reportsWidths()) {
-            notes.add(
-                    "The server is too old to report how many segments its extents have, so the answers may be optimistic; plan on the data directory instead.");
         }
         noteLevel(featureLevels.level(), notes);
     }

@@ -234,15 +234,10 @@ public record Diagnosis(List<Finding> findings) {
         }
         final long lostAtMs =
                 unresponsive.stream().mapToLong(SilentChunk::lostAtMs).min().orElse(0);
-        // Servers of version 0.1 do not report when a chunk will be declared lost.
-        final boolean isDeadlineKnown = unresponsive.getFirst().hold() != SilenceHold.NULL_VAL;
         findings.add(Finding.of(
                         code,
-                        Figures.count(unresponsive.size(), "chunk") + " unresponsive" + how
-                                + (isDeadlineKnown
-                                        ? ", declared lost "
-                                                + when(lostAtMs, seen.status().timeMs())
-                                        : ""),
+                        Figures.count(unresponsive.size(), "chunk") + " unresponsive" + how + ", declared lost "
+                                + when(lostAtMs, seen.status().timeMs()),
                         unresponsive.stream()
                                 .map(chunk -> Concern.of(
                                         "chunk", chunk.chunk(), seen.fleet().chunkName(chunk.chunk())))

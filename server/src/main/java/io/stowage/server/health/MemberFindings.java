@@ -66,7 +66,7 @@ final class MemberFindings {
 
     /**
      * Adds the finding for servers whose data directory is on a nearly full disk. If only the queried server is
-     * affected, its own more detailed fault is used, which also covers standalone servers and older versions.
+     * affected, its own more detailed fault is used, which also covers standalone servers.
      */
     private static void addFullDisks(final List<Finding> findings, final Observation seen) {
         final ServerDisk own = ServerDisk.full(seen).orElse(null);

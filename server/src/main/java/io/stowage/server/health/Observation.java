@@ -144,7 +144,7 @@ public record Observation(
                 MinSpread.isNode(config),
                 SettingText.of(state),
                 new CapacityQueries(state).usableRoom(),
-                ThinSpace.of(state, headroom, losses, config),
+                ThinSpace.of(state),
                 SurvivalSpace.of(state),
                 moves,
                 safety,

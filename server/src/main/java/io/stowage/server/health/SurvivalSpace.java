@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * How the survival rule limits the free space of each pool, with the settings that say what a chunk can take.
  *
- * @param rows each tier of each pool, with or without a rule; empty for a server before version 0.8.
+ * @param rows each tier of each pool, with or without a rule.
  * @param areNodesApart whether {@code MIN_SPREAD} is {@code NODE}.
  * @param newDataHeadroomPpm the share of each chunk that new data leaves free.
  */

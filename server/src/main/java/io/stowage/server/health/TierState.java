@@ -15,7 +15,7 @@ import java.util.List;
  * @param reports the totals of those reports, complete only if {@link #isKnown}.
  */
 public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety reports) {
-    /** Returns each tier of each pool that has capacity or data; empty for a server older than version 0.4. */
+    /** Returns each tier of each pool that has capacity or data. */
     public static List<TierState> of(final BlockingQueries state, final DataSafety safety) {
         final List<UsableSizeRow> sizes = new CapacityQueries(state).usableSizes();
         return new CapacityQueries(state)
@@ -26,10 +26,7 @@ public record TierState(PoolTiersRow pool, UsableSizeRow usable, PoolSafety repo
                         .toList();
     }
 
-    /**
-     * Returns the usable size of a pool's tiers, or their raw size for a server before version 0.5, which reports no
-     * usable size.
-     */
+    /** Returns the usable size of a pool's tiers, or their raw size if the pool changed between the two queries. */
     private static UsableSizeRow usableOf(final PoolTiersRow pool, final List<UsableSizeRow> sizes) {
         return sizes.stream()
                 .filter(each -> each.pool() == pool.pool())

@@ -78,17 +78,6 @@ class DelayedRepliesTest {
     }
 
     @Test
-    void shouldReconnectWithAssignedIdToVersion02Server() throws IOException {
-        leader.schemaVersion = 2;
-
-        run(1_000);
-
-        assertThat(leader.listener.sessionCount).isEqualTo(2);
-        assertThat(acks).isEqualTo(1);
-        assertThat(errors).isEmpty();
-    }
-
-    @Test
     void shouldTolerateLostSessionEventAndTwoLostAcks() throws IOException {
         lose(SessionEventDecoder.TEMPLATE_ID, 1);
         run(1_000);

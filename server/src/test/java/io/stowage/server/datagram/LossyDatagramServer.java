@@ -10,7 +10,6 @@ import io.stowage.codecs.RegisterChunkReplyEncoder;
 import io.stowage.codecs.RegisterNodeReplyEncoder;
 import io.stowage.codecs.ReplyHeaderEncoder;
 import io.stowage.codecs.ResultCode;
-import io.stowage.codecs.SessionEventDecoder;
 import io.stowage.codecs.wire.DatagramSeal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,9 +38,8 @@ final class LossyDatagramServer implements AutoCloseable {
     IntPredicate shouldDrop = templateId -> false;
 
     /** The schema version to put into session events. */
-    int schemaVersion = MessageHeaderDecoder.SCHEMA_VERSION;
-
     private final DatagramChannel channel = DatagramChannel.open();
+
     private final ByteBuffer in = ByteBuffer.allocate(DatagramSeal.MAX_LENGTH);
     private final Deque<DelayedReply> inFlight = new ArrayDeque<>();
 
@@ -68,9 +66,6 @@ final class LossyDatagramServer implements AutoCloseable {
                 final UnsafeBuffer response = new UnsafeBuffer(bytes);
                 final int templateId =
                         new MessageHeaderDecoder().wrap(response, 0).templateId();
-                if (templateId == SessionEventDecoder.TEMPLATE_ID) {
-                    new MessageHeaderEncoder().wrap(response, 0).version(schemaVersion);
-                }
                 if (!shouldDrop.test(templateId)) {
                     inFlight.add(new DelayedReply(nowNs + delayNs, ByteBuffer.wrap(bytes), from));
                 }

@@ -50,14 +50,10 @@ record MissingChunks(
         return String.join("; ", clauses);
     }
 
-    /**
-     * Returns advice for a refused allocation. A version 0.2 server sends no reason, so it is then inferred from how
-     * many chunks passed each placement filter.
-     */
+    /** Returns advice for a refused allocation. */
     String remedy(final Reason reason) {
-        final boolean isReasonMissing = reason == Reason.NONE;
         final boolean isHeldBack = !heldBack().isEmpty();
-        if (funnel.notIsolated() == 0 || (isHeldBack && (reason == Reason.CHUNKS_UNUSABLE || isReasonMissing))) {
+        if (funnel.notIsolated() == 0 || (isHeldBack && reason == Reason.CHUNKS_UNUSABLE)) {
             return unusable().remedy(funnel.registered());
         }
         if (reason == Reason.OVERSUBSCRIBED) {
@@ -66,7 +62,7 @@ record MissingChunks(
         if (funnel.tier() == 0) {
             return "no chunk offers the tier " + tier + ": choose the other --tier";
         }
-        if (reason == Reason.CHUNKS_FULL || (isReasonMissing && funnel.space() < funnel.tier())) {
+        if (reason == Reason.CHUNKS_FULL) {
             return "request less, release space, or add chunks";
         }
         return "add " + (nodesApart ? "nodes" : "chunks") + (hasExclusions ? ", exclude fewer" : "")

@@ -122,7 +122,8 @@ public final class AuditCommand extends ListCommand {
                 .audit(since == null || since.position() == Long.MAX_VALUE ? 0 : since.position())
                 .orElseThrow(
                         () -> new ToolException("the audit trail needs feature level 5, and the cluster is at level "
-                                + new ClusterQueries(operator).rules().level() + "; see docs/operating/upgrade.md"));
+                                + new ClusterQueries(operator).rules().level()
+                                + "; finish the upgrade (docs/operating/upgrade.md)"));
         final List<AuditRow> rows = trail.rows().stream()
                 .filter(row -> since == null || since.precedes(row.position(), row.timeMs()))
                 .filter(row -> until == null || until.covers(row.position(), row.timeMs()))

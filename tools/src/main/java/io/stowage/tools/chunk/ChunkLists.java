@@ -9,7 +9,6 @@ import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.client.blocking.internal.PeerRow;
 import io.stowage.client.blocking.internal.SilentChunk;
 import io.stowage.codecs.Health;
-import io.stowage.codecs.SilenceHold;
 import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.Rows;
 import io.stowage.common.status.Usage;
@@ -93,7 +92,7 @@ public final class ChunkLists {
      * other chunks.
      */
     private static String lost(final @Nullable SilentChunk unresponsive, final long nowMs) {
-        if (unresponsive == null || unresponsive.hold() == SilenceHold.NULL_VAL) {
+        if (unresponsive == null) {
             return "";
         }
         final String when =

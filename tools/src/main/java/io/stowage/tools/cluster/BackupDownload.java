@@ -116,7 +116,7 @@ final class BackupDownload {
         }
     }
 
-    /** Throws if the previous backup has another history. Keeps a copy if that is unknown, as with version 0.5. */
+    /** Throws if the previous backup has another history. Keeps a copy if that is unknown, as in a backup of version 0.5. */
     private static void protectPrevious(final Path directory, final String history, final long position)
             throws IOException {
         final long previous = new SnapshotStore(directory).newestPosition();

@@ -5,7 +5,6 @@ import io.stowage.client.blocking.Outcome;
 import io.stowage.client.blocking.OverrideRow;
 import io.stowage.client.blocking.PoolRow;
 import io.stowage.client.blocking.PoolSettings;
-import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.status.FleetSearch;
@@ -16,6 +15,7 @@ import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.connect.IdOrName;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -88,11 +88,7 @@ public final class ConfigCommand extends Group {
             if (!isForPool()) {
                 return null;
             }
-            final int level = new ClusterQueries(operator).rules().level();
-            if (level < FeatureLevel.V0_8) {
-                throw new ToolException("--pool needs feature level " + FeatureLevel.V0_8
-                        + ", and the cluster is at level " + level + "; see docs/operating/upgrade.md");
-            }
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_8, "--pool");
             return FleetSearch.pool(new Fleet(List.of(), List.of(), operator.pools()), named.text());
         }
 

@@ -101,9 +101,7 @@ public abstract class QueryCommand extends ClientCommand {
                 .answers();
         if (members.isEmpty() && !hasWarned) {
             hasWarned = true;
-            terminal()
-                    .error(
-                            "warning: no member reported which members are up; servers before version 0.4 cannot over TLS");
+            terminal().error("warning: no member reported which members are up");
         }
         return Observation.of(state, members);
     }

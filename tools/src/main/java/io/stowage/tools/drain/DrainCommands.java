@@ -3,6 +3,7 @@ package io.stowage.tools.drain;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.codecs.AdminState;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.connect.ActionCommand;
@@ -60,7 +61,7 @@ public final class DrainCommands {
             if (cancels) {
                 return cancel(operator, chunks, subject);
             }
-            FeatureLevelChecks.requireLevel3(operator, "unlike " + next + ", a drain");
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_3, "unlike " + next + ", a drain");
             final Drain drain = new Drain(operator, terminal(), fleet, chunks, false);
             if (options.isDryRun()) {
                 return drain.preview(this);

@@ -5,7 +5,6 @@ import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
 import io.stowage.client.blocking.NodeRow;
-import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.NewRefusals;
 import io.stowage.common.status.Rows;
@@ -13,6 +12,7 @@ import io.stowage.common.status.Usage;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.Quantity;
 import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Candidates;
 import io.stowage.tools.cli.Column;
@@ -20,6 +20,7 @@ import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.cli.Listing;
 import io.stowage.tools.connect.ActionCommand;
+import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.connect.ListCommand;
 import io.stowage.tools.connect.TableCommand;
@@ -180,10 +181,7 @@ public final class NodeCommand extends Group {
 
         @Override
         protected int run(final BlockingOperator operator) {
-            if (new ClusterQueries(operator).rules().level() < 2) {
-                throw new ToolException(
-                        "renaming a node needs feature level 2; 'stowage status' shows what holds the level back");
-            }
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_2, "renaming a node");
             final int node = named.node(operator);
             final NodeRow found = find(operator, node);
             // The engine allows duplicate node names, but they would be ambiguous in commands.

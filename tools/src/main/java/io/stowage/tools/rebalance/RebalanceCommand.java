@@ -14,6 +14,7 @@ import io.stowage.common.status.Lines;
 import io.stowage.common.status.Window;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Fleet;
 import io.stowage.tools.cli.Group;
 import io.stowage.tools.connect.ActionCommand;
@@ -61,7 +62,7 @@ public final class RebalanceCommand extends Group {
     static final class Status extends ListCommand {
         @Override
         protected Page page(final BlockingQueries operator) {
-            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_3, SUBJECT);
             return BalancePage.of(operator);
         }
     }
@@ -77,7 +78,7 @@ public final class RebalanceCommand extends Group {
 
         @Override
         protected Page page(final BlockingQueries operator) {
-            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_3, SUBJECT);
             return BalancePreview.of(operator, all);
         }
     }
@@ -92,7 +93,7 @@ public final class RebalanceCommand extends Group {
     static final class Pause extends ActionCommand {
         @Override
         protected int run(final BlockingOperator operator) {
-            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_3, SUBJECT);
             return printOutcome(
                     operator.command(() -> operator.client().pauseRebalance(true)),
                     "balance and spread repair are paused: running copies will finish; drains and rebuilds continue",
@@ -106,7 +107,7 @@ public final class RebalanceCommand extends Group {
     static final class Resume extends ActionCommand {
         @Override
         protected int run(final BlockingOperator operator) {
-            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_3, SUBJECT);
             final Outcome outcome = operator.command(() -> operator.client().pauseRebalance(false));
             final BalanceStatus status = new MoveQueries(operator).balance();
             return printOutcome(
@@ -148,7 +149,7 @@ public final class RebalanceCommand extends Group {
 
         @Override
         protected int run(final BlockingOperator operator) {
-            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_3, SUBJECT);
             final ClusterStatus cluster = operator.status();
             if (typed == null) {
                 return show(operator, new Outcome(ResultCode.OK, Reason.NONE, 0, 0, cluster.position()), "");
@@ -199,7 +200,7 @@ public final class RebalanceCommand extends Group {
         }
 
         final int setExcluded(final BlockingOperator operator, final boolean on, final String done) {
-            FeatureLevelChecks.requireLevel3(operator, SUBJECT);
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_3, SUBJECT);
             final Fleet fleet = Fleet.of(operator);
             final List<ChunkRow> chosen = Stream.concat(
                             nodes.chunks(fleet).stream(), IdOrName.rows(fleet, chunks).stream())

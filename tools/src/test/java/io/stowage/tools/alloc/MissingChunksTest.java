@@ -29,12 +29,6 @@ class MissingChunksTest {
         assertThat(missing.remedy(Reason.TOO_FEW_DOMAINS)).contains("exclude fewer");
     }
 
-    @Test
-    void shouldInferARemedyIfAnOlderServerSendsNoReason() {
-        assertThat(missing(new Funnel(3, 3, 3, 3, 3, 3, 1, 0), false).remedy(Reason.NONE))
-                .startsWith("request less");
-    }
-
     private static MissingChunks missing(final Funnel funnel, final boolean hasExclusions) {
         return new MissingChunks(Fleet.NONE, 1, Tier.CAPACITY, funnel, 3, true, hasExclusions);
     }

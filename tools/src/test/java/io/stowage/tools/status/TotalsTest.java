@@ -6,16 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stowage.client.StowageException;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.internal.CapacityQueries;
 import io.stowage.client.blocking.internal.FleetQueries;
+import io.stowage.codecs.ChunksQueryEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.HeadroomQueryEncoder;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.NodesQueryEncoder;
 import io.stowage.codecs.SelectedChunksQueryEncoder;
 import io.stowage.codecs.SelectedNodesQueryEncoder;
 import io.stowage.codecs.SelectedSpaceQueryEncoder;
 import io.stowage.codecs.Selection;
+import io.stowage.codecs.SpaceQueryEncoder;
 import io.stowage.common.status.StatusPage;
 import io.stowage.common.status.StatusSnapshot;
 import io.stowage.common.text.OutputStyle;
@@ -29,21 +31,20 @@ import io.stowage.tools.status.AllStatesTest.Site;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /** Checks that totals and selected listings give the results of full listings, at a cost that healthy chunks do not raise. */
 class TotalsTest {
     private static final long GIB = 1L << 30;
     private static final Limits LIMITS = new Limits(1_024, 64, 4, 1_024, 4, 1_024, 1_024, 1_024);
-    private static final Set<Integer> SELECTED_QUERIES = Set.of(
-            SelectedChunksQueryEncoder.TEMPLATE_ID,
-            SelectedNodesQueryEncoder.TEMPLATE_ID,
-            SelectedSpaceQueryEncoder.TEMPLATE_ID);
-    private static final int UNASSIGNED_QUERY = 199;
+    private static final Map<Integer, Integer> FULL_LISTINGS = Map.of(
+            SelectedChunksQueryEncoder.TEMPLATE_ID, ChunksQueryEncoder.TEMPLATE_ID,
+            SelectedNodesQueryEncoder.TEMPLATE_ID, NodesQueryEncoder.TEMPLATE_ID,
+            SelectedSpaceQueryEncoder.TEMPLATE_ID, SpaceQueryEncoder.TEMPLATE_ID);
 
     @Test
     void shouldGiveTheFindingsAndFiguresOfFullListings() {
@@ -52,18 +53,19 @@ class TotalsTest {
         for (int seed = 0; seed < 24; seed++) {
             try (Site site = new Site(new Limits(32, 32, 4, 64, 4, 64, 64, 256))) {
                 final RandomHistory history = new RandomHistory(site, new SplittableRandom(seed));
-                final BlockingQueries old = asVersion6(site);
-                assertThat(new CapacityQueries(old).thinSpace()).isEmpty();
+                final BlockingQueries full = withoutSelections(site);
                 for (int step = 0; step < 6; step++) {
                     history.step();
                     final Observation totals = Observation.of(site.queries, List.of());
-                    final Observation listings = Observation.of(old, List.of());
+                    final Observation listings = Observation.of(full, List.of());
 
                     assertThat(listings.fleet().chunks()).hasSize(history.chunks);
-                    assertThat(totals.thin()).as("seed %d, step %d", seed, step).isEqualTo(listings.thin());
+                    assertThat(totals.thin())
+                            .as("seed %d, step %d", seed, step)
+                            .isEqualTo(ThinSpaceModel.of(site.queries));
                     assertThat(output(site.queries, totals))
                             .as("seed %d, step %d", seed, step)
-                            .isEqualTo(output(old, listings));
+                            .isEqualTo(output(full, listings));
                     Diagnosis.of(totals).findings().forEach(finding -> codes.add(finding.code()));
                     totals.thin().forEach(thin -> thinLimits.add(thin.limit()));
                 }
@@ -164,16 +166,21 @@ class TotalsTest {
         return sent;
     }
 
-    /** Makes the engine refuse the selected listings as unknown, and hides the reply fields of later versions. */
-    private static BlockingQueries asVersion6(final Site site) {
+    /** Answers each selected listing with the full one. These fleets fit on its first page. */
+    private static BlockingQueries withoutSelections(final Site site) {
         return BlockingQueries.over((frame, length) -> {
-            if (SELECTED_QUERIES.contains(
-                    new MessageHeaderDecoder().wrap(frame, 0).templateId())) {
-                new MessageHeaderEncoder().wrap(frame, 0).templateId(UNASSIGNED_QUERY);
+            final Integer full =
+                    FULL_LISTINGS.get(new MessageHeaderDecoder().wrap(frame, 0).templateId());
+            if (full != null) {
+                // A full listing reads zeros in these fields as "everything, from the start".
+                new MessageHeaderEncoder().wrap(frame, 0).templateId(full);
+                new SelectedChunksQueryEncoder()
+                        .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
+                        .after(0)
+                        .pageSize(0)
+                        .id(0);
             }
-            final UnsafeBuffer reply = new UnsafeBuffer(site.ask(frame, length));
-            new MessageHeaderEncoder().wrap(reply, 0).version(6);
-            return reply;
+            return site.ask(frame, length);
         });
     }
 

@@ -65,11 +65,7 @@ public final class ClusterApi {
         }
 
         String message() {
-            final String message = json().path("message").asString("HTTP status " + status);
-            // Version 0.3 reads these paths as unknown queries.
-            return status == HttpURLConnection.HTTP_BAD_METHOD || message.contains("clustermembers")
-                    ? "this server is older than version 0.4, and cannot do this over TLS; run the command on a member"
-                    : message;
+            return json().path("message").asString("HTTP status " + status);
         }
     }
 

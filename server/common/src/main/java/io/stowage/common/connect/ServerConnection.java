@@ -139,7 +139,7 @@ public final class ServerConnection implements AutoCloseable {
                 : MemberCensus.NONE;
     }
 
-    /** Like {@link #census}, but returns an empty census if no member provides one, as over TLS before version 0.4. */
+    /** Like {@link #census}, but returns an empty census if no member provides one. */
     public MemberCensus censusIfKnown(final Map<Integer, String> hosts) {
         try {
             return census(hosts);
@@ -244,7 +244,7 @@ public final class ServerConnection implements AutoCloseable {
 
     /**
      * Returns the channels on which a chunk (a disk's storage daemon) can reach the server, best first: cheap UDP
-     * datagrams if available, then the regular session channel, which servers of version 0.1 require.
+     * datagrams if available, then the regular session channel.
      */
     public List<String> chunkChannels() {
         final String datagrams = target.datagramChannel();

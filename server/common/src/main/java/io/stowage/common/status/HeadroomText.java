@@ -140,7 +140,7 @@ public final class HeadroomText {
     }
 
     /**
-     * Describes the free space that is reserved for rebuilds and left for new data on an older server, which reserves
+     * Describes the free space that is reserved for rebuilds and left for new data below feature level 3, which reserves
      * either enough for a whole failure domain or nothing.
      */
     private static String legacyHeadroom(final HeadroomRow row) {

@@ -118,7 +118,7 @@ public final class StatusPage {
                         row.fullDomainNode() == 0 ? null : RuleText.domain(row.rule(), fleet, row.fullDomainNode()));
     }
 
-    /** Returns whether every member that reports requires encryption; null for a standalone server. Members before 0.5 do not report, and cannot encrypt. */
+    /** Returns whether every member that reports requires encryption; null for a standalone server. */
     private static @Nullable Boolean isEncrypted(final Observation observation) {
         final List<MemberStatus> reports = observation.memberStatus();
         if (reports.isEmpty() && observation.members().isEmpty()) {

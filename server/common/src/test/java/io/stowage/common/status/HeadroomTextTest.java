@@ -215,7 +215,7 @@ class HeadroomTextTest {
     }
 
     @Test
-    void shouldShowTheHeadroomOfAnOlderServer() {
+    void shouldShowTheHeadroomBelowFeatureLevel3() {
         assertThat(statusLines(headroomRow(), null, false, false))
                 .containsExactly(
                         "free space suffices for 1 rack, 1 node or 1 chunk",

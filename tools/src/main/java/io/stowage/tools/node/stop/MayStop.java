@@ -72,9 +72,9 @@ public final class MayStop extends ClientCommand {
     @Override
     protected int run(final BlockingOperator operator) {
         if (holdMs > 0) {
-            FeatureLevelChecks.requireStopLock(operator, "--hold");
+            FeatureLevelChecks.require(operator, FeatureLevel.V0_4, "--hold");
         }
-        FeatureLevelChecks.requireLevel3(operator, "the check before a stop");
+        FeatureLevelChecks.require(operator, FeatureLevel.V0_3, "the check before a stop");
         final StopSet set = nodes.stopSet(operator);
         final int level = new ClusterQueries(operator).rules().level();
         final Quorum quorum = Quorum.of(operator, connection());

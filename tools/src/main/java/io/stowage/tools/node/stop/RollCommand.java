@@ -6,6 +6,7 @@ import io.stowage.codecs.StopMode;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.tools.cli.ExitCode;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.connect.ClientCommand;
@@ -69,7 +70,7 @@ public final class RollCommand extends ClientCommand {
 
     @Override
     protected int run(final BlockingOperator operator) {
-        FeatureLevelChecks.requireStopLock(operator, "a roll");
+        FeatureLevelChecks.require(operator, FeatureLevel.V0_4, "a roll");
         final List<RollGroup> all = RollGroup.all(operator.nodes(), DomainLevel.valueOf(by.name()));
         if (all.isEmpty()) {
             throw new ToolException("the cluster has no nodes");

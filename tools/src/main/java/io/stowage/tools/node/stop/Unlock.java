@@ -8,6 +8,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.tools.connect.ActionCommand;
 import io.stowage.tools.connect.FeatureLevelChecks;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public final class Unlock extends ActionCommand {
 
     @Override
     protected int run(final BlockingOperator operator) {
-        FeatureLevelChecks.requireStopLock(operator, "the stop lock");
+        FeatureLevelChecks.require(operator, FeatureLevel.V0_4, "the stop lock");
         final Optional<StopLock> held = operator.safety().stopLock();
         if (held.isEmpty()) {
             final Outcome nothing = new Outcome(
