@@ -36,7 +36,7 @@ final class FleetExcerpt {
         this.state = state;
     }
 
-    /** Queries the excerpt. {@code state} should be {@link BlockingQueries#cached}, because the caller needs the same replies. */
+    /** Queries the excerpt. {@code state} should cache its replies, because the caller needs the same ones. */
     static Fleet of(final BlockingQueries state, final Moves moves) {
         final List<TroubleRow> faults = new ClusterQueries(state).troubles();
         if (faults.stream().anyMatch(FleetExcerpt::needsAllChunks)
