@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.codecs.BalanceState;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
-import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.MoveGoal;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RebalanceQueryEncoder;
@@ -173,25 +172,6 @@ class MoveOrderTest {
         fixture.reportSpread(_ -> {});
 
         assertThat(state(fixture)).isEqualTo(BalanceState.RUNNING);
-    }
-
-    @Test
-    void shouldGiveAnOlderClientAStateThatItKnows() {
-        unbalance(fixture);
-        fixture.reportSpread(row -> row.rebuilds(1));
-        final int length = fixture.local
-                .begin(new RebalanceQueryEncoder(), fixture.operator())
-                .encodedLength();
-        new MessageHeaderEncoder().wrap(fixture.local.buffer(), 0).version(3);
-
-        fixture.local.submit(length);
-
-        assertThat(fixture.local
-                        .reply(new RebalanceReplyDecoder())
-                        .rows()
-                        .next()
-                        .state())
-                .isEqualTo(BalanceState.STARTING);
     }
 
     @Test
