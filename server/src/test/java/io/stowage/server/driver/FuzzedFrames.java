@@ -196,6 +196,8 @@ public final class FuzzedFrames implements AutoCloseable {
     /** Returns a data frame whose payload would be harmful if it were read as a header. */
     static int[] data(final int termOffset, final int length) {
         final int[] words = Arrays.copyOf(new int[] {length, DATA, termOffset, IN, STREAM}, length / Integer.BYTES);
+        words[6] = (int) ConsensusDatagrams.tag();
+        words[7] = (int) (ConsensusDatagrams.tag() >>> Integer.SIZE);
         Arrays.fill(words, 8, words.length, Integer.MAX_VALUE);
         return words;
     }

@@ -98,12 +98,12 @@ class JournalOwnerTest {
         final byte[] bytes = Files.readAllBytes(path);
         ByteBuffer.wrap(bytes)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(MarkFile.LEVEL_OFFSET, 9)
+                .putInt(MarkFile.LEVEL_OFFSET, FeatureLevel.NEWEST + 1)
                 .putInt(MarkFile.RELEASE_OFFSET, 1 << 16 | 4);
         Files.write(path, bytes);
-        final String message =
-                "the log in " + directory + " uses feature level 9, but this program supports levels up to "
-                        + FeatureLevel.NEWEST + "; start Stowage 1.4 or newer, or choose another --dir";
+        final String message = "the log in " + directory + " uses feature level " + (FeatureLevel.NEWEST + 1)
+                + ", but this program supports levels up to " + FeatureLevel.NEWEST
+                + "; start Stowage 1.4 or newer, or choose another --dir";
 
         assertThatThrownBy(this::open).isInstanceOf(JournalException.class).hasMessage(message);
         assertThatThrownBy(() -> JournalReader.open(directory, 0)).hasMessage(message);

@@ -35,6 +35,11 @@ public final class ConsensusDatagrams {
 
     private ConsensusDatagrams() {}
 
+    /** Returns the reserved value without which the filter drops a member's datagram. */
+    public static long tag() {
+        return IDENTITY.tag();
+    }
+
     /** Returns datagrams of which the filter corrects, drops, passes or answers each in some state of the member. */
     public static List<byte[]> all(final int sessionId) {
         final long tag = IDENTITY.tag();
