@@ -16,6 +16,7 @@ final class FaultyEngineLoader extends ClassLoader {
     private static final String ENGINE = "io.stowage.engine.";
     private static final String CLIENT = "io.stowage.client.";
     private static final String SCENARIO = "io.stowage.scenario.";
+    private static final String MEMORY = "io.stowage.memory.";
     private static final String SIM = "io.stowage.sim.";
 
     private final String fault;
@@ -76,6 +77,7 @@ final class FaultyEngineLoader extends ClassLoader {
             if (!name.startsWith(ENGINE)
                     && !name.startsWith(CLIENT)
                     && !name.startsWith(SCENARIO)
+                    && !name.startsWith(MEMORY)
                     && !name.startsWith(SIM)) {
                 return super.loadClass(name, resolve);
             }
