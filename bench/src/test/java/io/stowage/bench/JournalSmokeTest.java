@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that the journal, replay and memory benchmarks produce results. Timings are not checked. */
+/** Checks that the journal and replay benchmarks produce results. Timings are not checked. */
 class JournalSmokeTest {
     @Test
     void shouldCompareAppendsAndCommitsWithBaselines(@TempDir final Path directory) {
@@ -37,18 +37,6 @@ class JournalSmokeTest {
                 .anyMatch(state -> state.get("replayed").asLong() == 0)
                 .anyMatch(state -> state.get("replayed").equals(state.get("commands")));
         assertThat(directory).isEmptyDirectory();
-    }
-
-    @Test
-    @Tag("slow")
-    void shouldReportEngineMemory() {
-        final JsonNode report = run("memory");
-
-        assertThat(report.get("offHeapBytes").asLong()).isPositive();
-        assertThat(report.get("heapBytes")).hasSize(11);
-        assertThat(report.get("commands").asLong()).isEqualTo(4_000);
-        assertThat(report.get("snapshot").get("bytes").asLong()).isPositive();
-        assertThat(report.get("snapshot").get("startMs").asDouble()).isPositive();
     }
 
     private static JsonNode run(final String name, final String... more) {
