@@ -1,11 +1,18 @@
 package io.stowage.client;
 
 import io.stowage.client.internal.access.ClientAccess;
+import io.stowage.client.internal.bridge.Bridges;
 import io.stowage.client.internal.session.OpenSession;
 import io.stowage.client.internal.session.SessionResources;
 
 /** The bridge into this package. {@link ClientAccess} loads it by name. */
 final class ClientBridge implements ClientAccess {
+    static {
+        Bridges.register(new ClientBridge());
+    }
+
+    private ClientBridge() {}
+
     @Override
     public SessionResources resourcesOf(final SessionContext context) {
         return context.resources();

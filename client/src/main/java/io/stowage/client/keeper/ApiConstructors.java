@@ -1,11 +1,18 @@
 package io.stowage.client.keeper;
 
+import io.stowage.client.internal.bridge.Bridges;
 import io.stowage.client.keeper.internal.basics.ApiFactory;
 import io.stowage.client.keeper.internal.basics.CounterValues;
 import java.util.List;
 
 /** Gives the keeper's internal packages the constructors that applications must not see. {@link ApiFactory} loads it by name. */
 final class ApiConstructors implements ApiFactory {
+    static {
+        Bridges.register(new ApiConstructors());
+    }
+
+    private ApiConstructors() {}
+
     @Override
     public Copy copy(
             final Extent extent,

@@ -1,6 +1,7 @@
 package io.stowage.client.space;
 
 import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.internal.bridge.Bridges;
 import io.stowage.client.space.internal.ItemizedRequest;
 import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.client.space.internal.SpaceAccess;
@@ -9,6 +10,12 @@ import org.agrona.collections.LongArrayList;
 
 /** The bridge into this package. {@link SpaceAccess} loads it by name. */
 final class SpaceBridge implements SpaceAccess {
+    static {
+        Bridges.register(new SpaceBridge());
+    }
+
+    private SpaceBridge() {}
+
     @Override
     public ManagerProtocol newProtocol(
             final ExtentSettings settings,

@@ -1,6 +1,8 @@
 package io.stowage.client.internal.bridge;
 
-import java.lang.reflect.Constructor;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Loads a bridge: a package-private class of an API package that implements an internal interface. Java has no access
@@ -8,15 +10,19 @@ import java.lang.reflect.Constructor;
  */
 @SuppressWarnings("doclint:missing")
 public final class Bridges {
+    private static final Map<Class<?>, Object> REGISTERED = new ConcurrentHashMap<>();
+
     private Bridges() {}
+
+    /** Receives a bridge, which calls this when its class is initialised. */
+    public static void register(final Object bridge) {
+        REGISTERED.put(bridge.getClass(), bridge);
+    }
 
     public static <T> T load(final Class<T> type, final String className) {
         try {
-            final Constructor<? extends T> constructor =
-                    Class.forName(className).asSubclass(type).getDeclaredConstructor();
-            constructor.setAccessible(true);
-            return constructor.newInstance();
-        } catch (final ReflectiveOperationException impossible) {
+            return type.cast(Objects.requireNonNull(REGISTERED.get(Class.forName(className))));
+        } catch (final ClassNotFoundException impossible) {
             throw new IllegalStateException("the SDK's jar is incomplete", impossible);
         }
     }
