@@ -199,7 +199,7 @@ class ReleasedDirectoriesIT {
                 .text();
 
         try (Engine engine = FirstState.load(server, Objects.requireNonNull(LimitsFile.read(server)))) {
-            assertThat(engine.level()).isEqualTo(isRaised ? FeatureLevel.NEWEST : FeatureLevel.V0_5);
+            assertThat(engine.level()).isEqualTo(isRaised ? FeatureLevel.V0_8 : FeatureLevel.V0_5);
             assertThat(engine.nextChunkId()).isGreaterThan(1_000_000);
         }
         assertThat(output.contains("feature level  raised from")).as(output).isEqualTo(isRaised);

@@ -140,7 +140,7 @@ final class Adoption {
                     + ", the same in the new directories");
             if (raisedFromLevel != null) {
                 lines.add(
-                        "feature level  raised from " + raisedFromLevel + " to " + FeatureLevel.NEWEST
+                        "feature level  raised from " + raisedFromLevel
                                 + ", so that allocations wait for new space reports; to downgrade, restore with the earlier version");
             }
             directories.forEach(directory -> lines.add("directory      " + directory));
