@@ -12,6 +12,12 @@ import java.util.List;
  */
 public interface SegmentStorage {
     /**
+     * The unit of damage. A damaged block must not fail reads of other blocks, and a write that covers all of it heals it.
+     * A write to only a part of it succeeds, and leaves it damaged.
+     */
+    int BLOCK_BYTES = 4_096;
+
+    /**
      * Looks up a segment's generation.
      *
      * @param request names the segment.
@@ -26,12 +32,13 @@ public interface SegmentStorage {
      *
      * @param request names the segment, the offset and the length.
      * @return a new array. It may omit zeros at the end, which also keeps the copies of a thin segment thin.
+     * @throws DamagedRangeException if the range includes a damaged block.
      * @throws IOException if the disk fails.
      */
     byte[] read(SegmentRequest request) throws IOException;
 
     /**
-     * Stores data and a generation in an existing segment. Store both atomically if you can, and otherwise the data first.
+     * Stores data and a generation in an existing segment. Store both atomically, also through a power cut.
      *
      * @param request names the segment, and has the offset, the generation and the data, which may be empty.
      * @throws IOException if the disk fails.
