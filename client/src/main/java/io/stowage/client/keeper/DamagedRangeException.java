@@ -5,7 +5,8 @@ import java.io.Serial;
 
 /**
  * Thrown by a {@link SegmentStorage} for a read that includes a damaged block, such as one with a wrong checksum. The
- * keeper then reads another replica, and writes the block again.
+ * keeper then reads another replica, and writes the block again. A {@link Replicas#read} fails with it only if a block is damaged on every
+ * current replica.
  */
 public final class DamagedRangeException extends IOException {
     @Serial

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 public final class ExtentKeeper implements AutoCloseable {
     private static final long RELEASE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /** Long enough for a write to give up a hung replica, with the default reply timeout. */
+    private static final long WRITES_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final Keeper keeper;
     private final @Nullable Replicas replicas;
     private final IdleStrategy idleStrategy;
@@ -53,6 +56,9 @@ public final class ExtentKeeper implements AutoCloseable {
     private final ManagerProtocol protocol;
     private final NanoClock clock;
     private final @Nullable KeeperInterceptor interceptor;
+
+    /** The thread that is in {@link #poll}; null between polls. */
+    private volatile @Nullable Thread pollingThread;
 
     private ExtentKeeper(final Context context, final boolean isBlocking) {
         WarmUp.startOnce();
@@ -70,7 +76,7 @@ public final class ExtentKeeper implements AutoCloseable {
                 link,
                 context.options,
                 error -> session.errorHandler().onError(error));
-        replicas = link == null ? null : new Replicas(keeper);
+        replicas = link == null ? null : new Replicas(keeper, this::requireExclusiveUse);
         final ExtentManagerClient.Context clientContext = new ExtentManagerClient.Context()
                 .session(session)
                 .settings(context.settings)
@@ -134,7 +140,26 @@ public final class ExtentKeeper implements AutoCloseable {
      * @return the amount of work done; 0 if idle.
      */
     public int poll() {
-        return client.isClosed() ? 0 : client.poll() + keeper.poll(protocol, clock.nanoTime());
+        requireExclusiveUse();
+        if (client.isClosed()) {
+            return 0;
+        }
+        final Thread outer = pollingThread;
+        pollingThread = Thread.currentThread();
+        try {
+            return client.poll() + keeper.poll(protocol, clock.nanoTime());
+        } finally {
+            pollingThread = outer;
+        }
+    }
+
+    /** Threads may take turns under a lock, so only a call that overlaps another thread's poll is certainly wrong. */
+    private void requireExclusiveUse() {
+        final Thread polling = pollingThread;
+        if (polling != null && !polling.equals(Thread.currentThread())) {
+            throw new IllegalStateException("the keeper is not thread-safe, and the thread '" + polling.getName()
+                    + "' is polling it; make this call on that thread, or hold one lock for all calls and polls");
+        }
     }
 
     /**
@@ -154,7 +179,8 @@ public final class ExtentKeeper implements AutoCloseable {
      * Allocates chunks for an extent and saves it in the table. The keeper retries while the server is unreachable or
      * refuses for a transient reason; cancel the future to give up.
      *
-     * @param id the extent id. If that extent already exists or is being allocated, it is the result.
+     * @param id the extent id. If that extent already exists or is being allocated, it is the result. With another
+     *     kind, the future fails.
      * @param kind the space class, size and resiliency.
      * @return a future that completes once the extent is durable in the table. {@link #poll()} completes it, so do not
      *     block the polling thread on it. Without {@link Context#asyncTableChanges}, it is already complete if a
@@ -176,6 +202,7 @@ public final class ExtentKeeper implements AutoCloseable {
      * @throws IllegalArgumentException if the policy names no kind.
      */
     public CompletableFuture<Extent> allocate(final long id, final ExtentPolicy policy) {
+        requireExclusiveUse();
         if (interceptor != null) {
             interceptor.onAllocate(id);
         }
@@ -268,6 +295,7 @@ public final class ExtentKeeper implements AutoCloseable {
      *     keeper stops or is closed. The removal may then have taken effect. Cancelling it does not stop the change.
      */
     public CompletableFuture<Void> deleteAsync(final long id) {
+        requireExclusiveUse();
         return keeper.deleteAsync(protocol, id, clock.nanoTime());
     }
 
@@ -484,7 +512,8 @@ public final class ExtentKeeper implements AutoCloseable {
     }
 
     /**
-     * Closes the session. Copies in progress are not saved in the table; they are repeated after the next start. A
+     * Closes the session. It first polls for up to ten seconds, until the {@link Replicas#write writes} that were called have
+     * ended. Copies in progress are not saved in the table; they are repeated after the next start. A
      * connected keeper first releases its prefetched placements and records the table's last changes with the server, and
      * waits up to two seconds for each. A pending allocation completes if its extent is already saved, and otherwise fails.
      * {@link Context#asyncTableChanges Asynchronous changes} that the table does not finish in that time fail, but may
@@ -493,11 +522,26 @@ public final class ExtentKeeper implements AutoCloseable {
     @Override
     public void close() {
         try {
+            finishWrites();
             releaseStock();
             recordTable();
         } finally {
             client.close();
             keeper.close();
+        }
+    }
+
+    private void finishWrites() {
+        final long startNs = clock.nanoTime();
+        // A test may have stopped the session's clock, or may run it much faster.
+        final long endNs = System.nanoTime() + WRITES_TIMEOUT_NS;
+        // A callback that closes the keeper must not poll it.
+        while (pollingThread == null
+                && !client.isClosed()
+                && keeper.hasUnansweredWrites()
+                && clock.nanoTime() - startNs < WRITES_TIMEOUT_NS
+                && System.nanoTime() - endNs < 0) {
+            idleStrategy.idle(poll());
         }
     }
 

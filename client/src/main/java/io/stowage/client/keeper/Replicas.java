@@ -22,7 +22,8 @@ import java.util.function.Function;
  * class takes care of generations, stale marks, fencing, timeouts and retries. Write an extent only through it.
  *
  * <p>No method blocks. {@link ExtentKeeper#poll()} starts the requests and completes their futures, whose callbacks may
- * call this class and the keeper, but not {@code poll()}. Like the keeper, it is not thread-safe.
+ * call this class and the keeper, but not {@code poll()}. Like the keeper, it is not thread-safe. A call
+ * during another thread's poll throws an {@link IllegalStateException}.
  *
  * <p>Requests take effect in the order of the calls. The writes to one extent run one at a time, and a read waits for the
  * earlier writes that overlap it. Everything else runs concurrently.
@@ -39,8 +40,10 @@ import java.util.function.Function;
  */
 public final class Replicas {
     private final Keeper keeper;
+    private final Runnable threadCheck;
 
-    Replicas(final Keeper keeper) {
+    Replicas(final Keeper keeper, final Runnable threadCheck) {
+        this.threadCheck = threadCheck;
         this.keeper = keeper;
     }
 
@@ -58,6 +61,7 @@ public final class Replicas {
      * @throws IllegalArgumentException if the offset or length is negative.
      */
     public CompletableFuture<byte[]> read(final long id, final long offset, final int length) {
+        threadCheck.run();
         return keeper.read(id, offset, length);
     }
 
@@ -72,6 +76,7 @@ public final class Replicas {
      * @throws IllegalArgumentException if the offset is negative.
      */
     public CompletableFuture<Void> write(final long id, final long offset, final byte[] data) {
+        threadCheck.run();
         return keeper.write(id, offset, data);
     }
 
@@ -87,6 +92,7 @@ public final class Replicas {
      * @throws IllegalArgumentException if the offset or length is negative.
      */
     public CompletableFuture<ShardWrite> beginShardWrite(final long id, final long offset, final long length) {
+        threadCheck.run();
         return keeper.beginShardWrite(id, offset, length);
     }
 

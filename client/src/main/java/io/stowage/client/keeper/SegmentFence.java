@@ -19,14 +19,14 @@ import org.agrona.collections.Hashing;
  * Lets a storage daemon reject the calls of a replaced extent manager, and a late call that a newer one for the same
  * segment has superseded. Use one for each disk and extent manager. Thread-safe.
  *
- * <p>Only the epoch is stored. The order within an epoch is kept in memory, so a request must not outlive the daemon's
- * process, as it could in a durable queue.
+ * <p>The order within an epoch is kept in memory, so a call of {@link #change} must not outlive the daemon's process, as
+ * it could in a durable queue. The requests of a {@link SegmentServer} may.
  */
 public final class SegmentFence {
     private static final int STRIPES = 64;
     private static final int SEGMENTS_PER_STRIPE = 1_024;
-    /** The epoch and its complement. */
-    private static final int FILE_BYTES = 2 * Long.BYTES;
+    /** The epoch and its complement; then a sequence and its check, which an older file lacks. */
+    private static final int FILE_BYTES = 4 * Long.BYTES;
 
     /** A write, a step of a copy, or a deletion. */
     @FunctionalInterface
@@ -47,6 +47,10 @@ public final class SegmentFence {
         /** The highest sequence that was forgotten, which applies to every segment without an entry. */
         private long floor;
 
+        Stripe(final long floor) {
+            this.floor = floor;
+        }
+
         synchronized void change(final Name name, final long sequence, final Change change) throws IOException {
             if (sequence < sequences.getOrDefault(name, floor)) {
                 throw new FencedException("a newer call for extent " + name.extent + " has superseded this one");
@@ -65,11 +69,15 @@ public final class SegmentFence {
     private volatile long epoch;
     private volatile long storedEpoch;
 
-    private SegmentFence(final Path file, final long epoch) {
+    /** After a restart, no change with a lower sequence is accepted. Guarded by {@link #stripes}. */
+    private long storedSequence;
+
+    private SegmentFence(final Path file, final long epoch, final long sequence) {
         this.file = file;
         this.epoch = epoch;
         storedEpoch = epoch;
-        Arrays.setAll(stripes, ignored -> new Stripe());
+        storedSequence = sequence;
+        Arrays.setAll(stripes, ignored -> new Stripe(sequence));
     }
 
     /**
@@ -92,7 +100,9 @@ public final class SegmentFence {
             throw new IOException(
                     file + " is damaged; make sure that no replaced extent manager is running, then delete it");
         }
-        return new SegmentFence(file, epoch);
+        // The check includes the epoch, because a daemon of 0.8 overwrites only that.
+        final long sequence = bytes.getLong(2 * Long.BYTES);
+        return new SegmentFence(file, epoch, bytes.getLong(3 * Long.BYTES) == (~sequence ^ epoch) ? sequence : 0);
     }
 
     /**
@@ -147,6 +157,15 @@ public final class SegmentFence {
         }
     }
 
+    /** Makes a restarted daemon reject every change before this one. Call it from within that change. */
+    void storeSequence(final long sequence) throws IOException {
+        synchronized (stripes) {
+            if (sequence > storedSequence) {
+                store(sequence);
+            }
+        }
+    }
+
     private void advance(final long next) throws IOException {
         if (next <= storedEpoch || next < epoch) {
             return;
@@ -155,18 +174,11 @@ public final class SegmentFence {
         try {
             if (next > epoch) {
                 epoch = next;
-                Arrays.setAll(stripes, ignored -> new Stripe());
+                Arrays.setAll(stripes, ignored -> new Stripe(0));
             }
-            // Within one sector and in place, so that it is atomic and also works on a full disk.
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                final ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES)
-                        .putLong(epoch)
-                        .putLong(~epoch)
-                        .flip();
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes, bytes.position());
-                }
-                channel.force(true);
+            synchronized (stripes) {
+                // Another thread may have stored this epoch meanwhile, and a sequence with it.
+                store(epoch == storedEpoch ? storedSequence : 0);
             }
             DurableFiles.forceDirectory(
                     Objects.requireNonNull(file.toAbsolutePath().getParent()));
@@ -174,5 +186,22 @@ public final class SegmentFence {
         } finally {
             lock.writeLock().unlock();
         }
+    }
+
+    /** Within one sector and in place, so that it is atomic and also works on a full disk. */
+    private void store(final long sequence) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            final ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES)
+                    .putLong(epoch)
+                    .putLong(~epoch)
+                    .putLong(sequence)
+                    .putLong(~sequence ^ epoch)
+                    .flip();
+            while (bytes.hasRemaining()) {
+                channel.write(bytes, bytes.position());
+            }
+            channel.force(false);
+        }
+        storedSequence = sequence;
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
  * A {@link SegmentServer}'s answer to a {@link SegmentRequest}. Carry all its fields back, whatever its status.
  *
  * @param status whether the request was carried out.
- * @param epoch the highest epoch that the disk has seen; 0 for a listing.
+ * @param epoch the highest epoch that the disk has seen; 0 for a listing without a token.
  * @param generation the segment's generation after the request; 0 if there is no segment, or the request was fenced.
  * @param data the bytes that were read. If they are fewer than requested, the rest is zeros.
  * @param segments the result of a listing.
@@ -20,6 +20,8 @@ public record SegmentReply(Status status, long epoch, long generation, byte[] da
         /** The segment does not have the expected generation. */
         OTHER_GENERATION,
         /** A newer extent manager or request has superseded this one. */
-        FENCED
+        FENCED,
+        /** The range of a read includes a damaged block. */
+        DAMAGED
     }
 }

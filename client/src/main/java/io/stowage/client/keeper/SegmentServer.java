@@ -71,7 +71,8 @@ public final class SegmentServer {
         }
         checkDisk();
         final SegmentReply reply = switch (request.operation()) {
-            case LIST -> storage.serve(request, 0);
+            // A keeper has no epoch while it checks its table, and a table's rebuild has none at all.
+            case LIST -> request.token().epoch() == 0 ? storage.serve(request, 0) : inspect(request);
             case READ, FENCE -> inspect(request);
             case WRITE, CREATE, DELETE -> change(request);
         };
@@ -95,12 +96,22 @@ public final class SegmentServer {
         final FencingToken token = request.token();
         final SegmentReply[] reply = new SegmentReply[1];
         try {
-            fence.change(
-                    token, request.tier(), request.extent(), () -> reply[0] = storage.serve(request, token.epoch()));
+            fence.change(token, request.tier(), request.extent(), () -> {
+                if (!isHarmlessIfRepeated(request)) {
+                    fence.storeSequence(token.sequence());
+                }
+                reply[0] = storage.serve(request, token.epoch());
+            });
         } catch (final FencedException superseded) {
             return fenced(fence.raise(token.epoch()));
         }
         return reply[0];
+    }
+
+    /** A write applies only to its base generation. A deletion and the steps of a copy have none. */
+    private static boolean isHarmlessIfRepeated(final SegmentRequest request) {
+        return request.expectedGeneration() != 0
+                || (request.operation() == SegmentRequest.Operation.CREATE && request.generation() != 0);
     }
 
     private static SegmentReply fenced(final long epoch) {

@@ -8,7 +8,7 @@ public interface SegmentTransport {
     /**
      * Passes a request to the {@link SegmentServer} of a chunk. Called on the keeper's thread, so it must not block.
      *
-     * <p>Deliver the request at most once, and not to a daemon that starts later. It needs no order, retry or timeout.
+     * <p>The request needs no order, retry or timeout, and does no harm if it arrives late or twice.
      * The SDK cancels the future when it stops waiting; release the request then. It may still be delivered.
      *
      * @param chunk the chunk, with its daemon's address.

@@ -1,6 +1,9 @@
 package io.stowage.sim.tables;
 
+import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
+
 import io.stowage.client.chunk.ChunkIdentity;
+import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentRequest;
@@ -15,11 +18,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +35,9 @@ final class ReplicaDaemon {
     static final class Stored {
         long generation;
         byte[] data = {};
+
+        /** The blocks whose checksum is wrong. Their bytes stay as they were written, for the oracle. */
+        final BitSet damagedBlocks = new BitSet();
 
         Stored copy() {
             final Stored copy = new Stored();
@@ -42,6 +50,8 @@ final class ReplicaDaemon {
             if (bytes.length > 0) {
                 data = data.length < offset + bytes.length ? Arrays.copyOf(data, offset + bytes.length) : data;
                 System.arraycopy(bytes, 0, data, offset, bytes.length);
+                final int first = Math.ceilDiv(offset, BLOCK_BYTES);
+                damagedBlocks.clear(first, Math.max(first, (offset + bytes.length) / BLOCK_BYTES));
             }
         }
     }
@@ -68,9 +78,6 @@ final class ReplicaDaemon {
 
     /** Until this time, the daemon may crash in a write. */
     long tearsUntilMs;
-
-    /** The highest epoch of the requests that have reached the mounted disk. */
-    long highestEpoch;
 
     /** Whether a fault has destroyed the disk. One that is gone otherwise was removed with the server's approval. */
     boolean isDestroyed;
@@ -137,11 +144,8 @@ final class ReplicaDaemon {
             servingIncarnation = disk.incarnation;
             lastChanges.clear();
         }
-        if (mountPoint == null) {
-            highestEpoch = Math.max(highestEpoch, request.token().epoch());
-        }
         final SegmentReply reply = server.serve(request);
-        if (reply.status() == SegmentReply.Status.OK && request.operation() != Operation.LIST) {
+        if (reply.status() == SegmentReply.Status.OK && request.token().epoch() != 0) {
             checkFence(request);
         }
         return reply;
@@ -156,7 +160,7 @@ final class ReplicaDaemon {
                 ReplicaOracle.INVARIANT,
                 () -> served.get() + " after the epoch " + acceptedEpoch);
         acceptedEpoch = token.epoch();
-        if (accepted.operation() != Operation.READ && accepted.operation() != Operation.FENCE) {
+        if (!Set.of(Operation.READ, Operation.FENCE, Operation.LIST).contains(accepted.operation())) {
             final FencingToken last = lastChanges.put(new Name(accepted.extent(), accepted.tier()), token);
             history.require(
                     last == null || last.epoch() < token.epoch() || last.sequence() <= token.sequence(),
@@ -199,7 +203,12 @@ final class ReplicaDaemon {
 
         @Override
         public byte[] read(final SegmentRequest request) throws IOException {
-            final byte[] data = existing(request).data;
+            final Stored stored = existing(request);
+            final int damaged = stored.damagedBlocks.nextSetBit((int) (request.offset() / BLOCK_BYTES));
+            if (damaged >= 0 && (long) damaged * BLOCK_BYTES < request.offset() + request.length()) {
+                throw new DamagedRangeException("block " + damaged + " has a wrong checksum");
+            }
+            final byte[] data = stored.data;
             return Arrays.copyOfRange(data, (int) Math.min(request.offset(), data.length), (int)
                     Math.min(request.offset() + request.length(), data.length));
         }

@@ -11,8 +11,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Carries requests to the daemons and replies back. It keeps only the promises of a {@code SegmentTransport}: no request
- * reaches a daemon that has started later, and no step of a copy arrives twice.
+ * Carries requests to the daemons and replies back. Any request may be lost, arrive late or twice, or reach a daemon that
+ * has started since.
  */
 final class ReplicaNetwork {
     /** Messages are delivered, and the managers polled, this often in each tick. */
@@ -50,8 +50,7 @@ final class ReplicaNetwork {
 
     CompletableFuture<SegmentReply> send(final ReplicaDaemon daemon, final SegmentRequest request) {
         final CompletableFuture<SegmentReply> reply = new CompletableFuture<>();
-        final long incarnation = daemon.disk.incarnation;
-        final Runnable arrival = () -> arrive(daemon, incarnation, request, reply);
+        final Runnable arrival = () -> arrive(daemon, request, reply);
         if (!daemon.disk.isUp(history.nowMs) || occurs("request lost")) {
             mayReset(reply);
         } else if (occurs("request late")) {
@@ -59,7 +58,11 @@ final class ReplicaNetwork {
             mayReset(reply);
         } else {
             after(0, arrival);
-            if (!isCopyStep(request) && occurs("request duplicated")) {
+            if (occurs("request duplicated")
+                    || (isUnconditional(request)
+                            && faultOdds > 0
+                            && history.oneIn(8)
+                            && history.injects("copy step or deletion duplicated"))) {
                 after(lateMs(), arrival);
             }
         }
@@ -73,9 +76,12 @@ final class ReplicaNetwork {
         return reply;
     }
 
-    private static boolean isCopyStep(final SegmentRequest request) {
-        return request.generation() == 0
-                && (request.operation() == Operation.CREATE || request.operation() == Operation.WRITE);
+    /** These requests are rare, and no generation protects against their repetition. */
+    private static boolean isUnconditional(final SegmentRequest request) {
+        return request.expectedGeneration() == 0
+                && (request.operation() == Operation.CREATE
+                        || request.operation() == Operation.WRITE
+                        || request.operation() == Operation.DELETE);
     }
 
     private int lateMs() {
@@ -83,16 +89,13 @@ final class ReplicaNetwork {
     }
 
     private void arrive(
-            final ReplicaDaemon daemon,
-            final long incarnation,
-            final SegmentRequest request,
-            final CompletableFuture<SegmentReply> reply) {
-        if (daemon.disk.incarnation != incarnation) {
+            final ReplicaDaemon daemon, final SegmentRequest request, final CompletableFuture<SegmentReply> reply) {
+        if (!daemon.disk.isUp(history.nowMs)) {
             mayReset(reply);
             return;
         }
         if (history.nowMs < daemon.hangsUntilMs) {
-            after(History.TICK_MS * 5, () -> arrive(daemon, incarnation, request, reply));
+            after(History.TICK_MS * 5, () -> arrive(daemon, request, reply));
             return;
         }
         if (reply.isDone()) {

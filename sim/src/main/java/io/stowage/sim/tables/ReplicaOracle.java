@@ -7,6 +7,7 @@ import io.stowage.sim.tables.ReplicaDaemon.Stored;
 import io.stowage.sim.tables.ReplicaManager.Life;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,8 +56,9 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         /** The oldest stamp that it may return for each cell of the extent. */
         private final long[] oldest;
 
+        private final boolean precedesDeletion;
         private final boolean followsDeletion;
-        private final boolean mayReachUnfencedDisk;
+        private final boolean isOfReplacedManager;
 
         private Read(
                 final long stamp,
@@ -64,14 +66,15 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
                 final int from,
                 final int to,
                 final Content content,
-                final boolean mayReachUnfencedDisk) {
+                final boolean isOfReplacedManager) {
             this.stamp = stamp;
             this.extent = extent;
             this.from = from;
             this.to = to;
             oldest = content.certain.clone();
+            precedesDeletion = content.existence == Existence.EXISTS;
             followsDeletion = content.existence == Existence.DELETED;
-            this.mayReachUnfencedDisk = mayReachUnfencedDisk;
+            this.isOfReplacedManager = isOfReplacedManager;
         }
     }
 
@@ -134,9 +137,11 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         return write;
     }
 
-    /** Returns the application's write that a request carries, or null for a block of a copy or an empty write. */
+    /** Returns the application's write that a request carries, or null for a block of a copy, a repair or an empty write. */
     private @Nullable Write carriedBy(final SegmentRequest request) {
-        return request.generation() == 0 ? null : writes.get(Cells.stampAt(request.data(), 0));
+        return request.generation() == 0 || request.generation() == request.expectedGeneration()
+                ? null
+                : writes.get(Cells.stampAt(request.data(), 0));
     }
 
     void onSent(final ReplicaManager sender, final SegmentRequest request) {
@@ -259,11 +264,8 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
     // Reads
 
     Read onRead(final ReplicaManager manager, final long id, final int from, final int to) {
-        final long epoch = manager.keeper.fencingToken().epoch();
-        final boolean mayReachUnfencedDisk = manager.life == Life.REPLACED
-                && daemons.values().stream().anyMatch(daemon -> !daemon.disk.isGone() && daemon.highestEpoch <= epoch);
-        final Read read =
-                new Read(Cells.stamp(manager.number, ++calls), id, from, to, content(id), mayReachUnfencedDisk);
+        final Read read = new Read(
+                Cells.stamp(manager.number, ++calls), id, from, to, content(id), manager.life == Life.REPLACED);
         content(id).reads.add(read);
         return read;
     }
@@ -284,7 +286,7 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         final Content content = content(read.extent);
         final Supplier<String> returned = () -> Cells.describe(read.stamp) + " read " + Cells.describe(found)
                 + " in cell " + cell + " of extent " + read.extent;
-        if (found == 0 && content.existence != Existence.EXISTS) {
+        if (found == 0 && !read.precedesDeletion) {
             return;
         }
         final Write write = writes.get(found);
@@ -292,12 +294,11 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
                 found == 0 || (write != null && write.extent == read.extent && write.from <= cell && cell < write.to),
                 () -> returned.get() + ", where it was never written");
         require(found < read.stamp, () -> returned.get() + ", which is a later call");
-        if (found < read.oldest[cell] || read.followsDeletion) {
-            require(
-                    read.mayReachUnfencedDisk,
-                    () -> returned.get() + ", after "
-                            + (read.followsDeletion ? "its deletion" : Cells.describe(read.oldest[cell])));
-            history.count("exception: a replaced manager read an old cell from an unfenced disk");
+        require(found >= read.oldest[cell], () -> returned.get() + ", after " + Cells.describe(read.oldest[cell]));
+        if (read.followsDeletion) {
+            // A successor's deletion does not wait for the read lease.
+            require(read.isOfReplacedManager, () -> returned.get() + ", after its deletion");
+            history.count("exception: a replaced manager read a deleted extent");
         } else if (content.torn.contains(found) && Cells.processOf(found) < runningProcess) {
             // Both the daemon and the extent manager have ended in this write, so another replica may lack it.
             history.count("exception: a cell of a torn write was read");
@@ -369,6 +370,21 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
                 && extent.currentChunks().stream()
                         .allMatch(chunk ->
                                 !daemon(chunk).disk.isGone() && generation(extent, chunk) == extent.generation());
+    }
+
+    /** Forgives the damage of each block that no current replica has intact, and returns whether there was one. */
+    boolean restoreLostBlocks(final Extent extent) {
+        final List<BitSet> replicas = extent.currentChunks().stream()
+                .filter(chunk -> holds(extent, chunk, extent.generation()))
+                .map(chunk -> stored(extent, chunk))
+                .filter(Objects::nonNull)
+                .map(stored -> stored.damagedBlocks)
+                .toList();
+        final BitSet lost =
+                replicas.isEmpty() ? new BitSet() : (BitSet) replicas.getFirst().clone();
+        replicas.forEach(lost::and);
+        replicas.forEach(damaged -> damaged.andNot(lost));
+        return !lost.isEmpty();
     }
 
     /** Checks that current replicas with the same generation have the same data. */

@@ -6,6 +6,7 @@ import io.stowage.client.keeper.KeeperCounter;
 import io.stowage.client.keeper.KeeperCounters;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentStorage;
 import io.stowage.client.keeper.internal.replicas.ReplicaSettings;
 import io.stowage.memory.DelayedTable;
 import io.stowage.sim.simulation.InvariantBroken;
@@ -267,7 +268,17 @@ final class ReplicaSimulation {
             old.isPartitioned = true;
             old.disconnect();
         }
+        // Its machine is cut off, together with one disk.
+        final int own = old.isPartitioned && history.oneIn(2) && history.injects("partition with a takeover")
+                ? history.pick(List.copyOf(daemons.keySet()))
+                : 0;
         succeed(old);
+        if (own != 0) {
+            daemons.keySet().stream()
+                    .filter(chunk -> chunk != own)
+                    .forEach(chunk -> old.cutOffUntilMs.put(chunk, Long.MAX_VALUE));
+            cutOff(own, 20_000);
+        }
     }
 
     private void cutOff(final int chunk, final int durationMs) {
@@ -311,10 +322,20 @@ final class ReplicaSimulation {
                 () -> "the keeper has stopped: " + manager().protocol.refusal());
     }
 
+    /** No keeper can heal a block that has lost its last intact copy, and its extent's rebuild would never end. */
+    private void restoreLostBlocks() {
+        for (final Extent extent : manager().table.extents()) {
+            if (oracle.restoreLostBlocks(extent)) {
+                history.count("exception: a block was damaged on every current replica");
+            }
+        }
+    }
+
     private void await(final BooleanSupplier condition, final Supplier<String> violation) {
         final long deadlineMs = history.nowMs + PATIENCE_MS;
         while (history.violations.isEmpty() && !condition.getAsBoolean()) {
             oracle.require(history.nowMs < deadlineMs, violation);
+            restoreLostBlocks();
             tick();
         }
     }
@@ -347,6 +368,10 @@ final class ReplicaSimulation {
             destroy(daemon);
         } else if (choice >= 21 && choice < 26 && !daemon.segments.isEmpty()) {
             damage(daemon, history.pick(List.copyOf(daemon.segments.keySet())));
+        } else if (choice >= 26 && choice < 50 && !daemon.segments.isEmpty() && history.injects("block damaged")) {
+            history.pick(List.copyOf(daemon.segments.values()))
+                    .damagedBlocks
+                    .set(history.random.nextInt(Cells.EXTENT_BYTES / SegmentStorage.BLOCK_BYTES));
         } else if (choice >= 60) {
             daemon.segments.forEach((name, stored) -> daemon.snapshot.put(name, stored.copy()));
         }
@@ -457,6 +482,7 @@ final class ReplicaSimulation {
     private void requireSuccess(final Supplier<CompletableFuture<?>> call) {
         final long deadlineMs = history.nowMs + PATIENCE_MS;
         while (history.violations.isEmpty()) {
+            restoreLostBlocks();
             final CompletableFuture<?> attempt = call.get();
             do {
                 tick();

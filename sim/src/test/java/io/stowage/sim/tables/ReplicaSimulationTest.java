@@ -30,6 +30,7 @@ class ReplicaSimulationTest {
                 .contains("write acknowledged", "read checked", "extent deleted", "extents of 0.7", "drain")
                 .contains("request lost", "request late", "request duplicated", "reply lost", "reply late")
                 .contains("request served after its end", "reply FENCED", "reply OTHER_GENERATION")
+                .contains("copy step or deletion duplicated", "block damaged", "reply DAMAGED")
                 .contains("hung disk", "I/O error", "disk destroyed", "daemon restart", "daemon crash in a write")
                 .contains("asynchronous table", "failed commit", "uncertain commit", "generations in memory")
                 .contains("crash before a request", "crash during a commit", "takeover", "manager's clock set back");

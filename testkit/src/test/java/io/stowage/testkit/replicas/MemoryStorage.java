@@ -1,10 +1,12 @@
 package io.stowage.testkit.replicas;
 
+import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentStorage;
 import io.stowage.client.keeper.StoredSegment;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +18,7 @@ final class MemoryStorage implements SegmentStorage {
         final int chunk;
         byte[] data = {};
         long generation;
+        final BitSet damagedBlocks = new BitSet();
 
         Stored(final int chunk) {
             this.chunk = chunk;
@@ -35,7 +38,12 @@ final class MemoryStorage implements SegmentStorage {
 
     @Override
     public byte[] read(final SegmentRequest request) throws IOException {
-        final byte[] data = existing(request).data;
+        final Stored stored = existing(request);
+        final int damaged = stored.damagedBlocks.nextSetBit((int) (request.offset() / BLOCK_BYTES));
+        if (damaged >= 0 && (long) damaged * BLOCK_BYTES < request.offset() + request.length()) {
+            throw new DamagedRangeException("block " + damaged + " has a wrong checksum");
+        }
+        final byte[] data = stored.data;
         return Arrays.copyOfRange(data, (int) Math.min(data.length, request.offset()), (int)
                 Math.min(data.length, request.offset() + request.length()));
     }
@@ -46,6 +54,8 @@ final class MemoryStorage implements SegmentStorage {
         final int offset = (int) request.offset();
         stored.data = Arrays.copyOf(stored.data, Math.max(stored.data.length, offset + request.data().length));
         System.arraycopy(request.data(), 0, stored.data, offset, request.data().length);
+        final int first = Math.ceilDiv(offset, BLOCK_BYTES);
+        stored.damagedBlocks.clear(first, Math.max(first, (offset + request.data().length) / BLOCK_BYTES));
         if (tearsWrites) {
             throw new IOException("injected write error");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.client.space.SpaceClass;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
@@ -48,7 +49,7 @@ class ReplicaCopyTest extends ReplicaFixture {
     }
 
     @Test
-    void shouldSealACopyWithAWriteThatReachedItsSourceLate() {
+    void shouldNotSealACopyWithTheGenerationOfAWriteThatItLacks() {
         final long id = written("old");
         final long generation = extent(id).generation();
         final List<Integer> before = chunks(id);
@@ -67,15 +68,46 @@ class ReplicaCopyTest extends ReplicaFixture {
                 .orElseThrow();
 
         stowage.await(newNetwork().send(block.chunk(), late));
+        network.holds = _ -> false;
         stowage.await(network.deliver(block));
         stowage.await("the copy is saved", () -> !before.containsAll(chunks(id)));
 
-        final int destination = chunks(id).stream()
+        final MemoryStorage.Stored copy = segment(id, destination(id, before));
+        assertThat(text(copy.data)).isEqualTo(copy.generation > generation ? "new" : "old");
+    }
+
+    @Test
+    void shouldIgnoreEachStepOfACopyThatArrivesAgain() {
+        final long id = written("-".repeat(SIZE));
+        final List<Integer> before = chunks(id);
+        network.sent.clear();
+        network.holds = request -> request.operation() == Operation.READ && request.offset() == SIZE - 3 * BLOCK;
+        stowage.disk(before.getFirst()).drain();
+        stowage.await("the copy is nearly done", () -> !network.held.isEmpty());
+        advance(1);
+        network.heal();
+
+        repeatCopySteps(id);
+        network.held.forEach(held -> stowage.await(network.deliver(held)));
+        stowage.await("the copy is saved", () -> !before.containsAll(chunks(id)));
+        assertReplicas(id, "-".repeat(SIZE));
+
+        repeatCopySteps(id);
+        assertReplicas(id, "-".repeat(SIZE));
+    }
+
+    private void repeatCopySteps(final long id) {
+        List.copyOf(network.sent).reversed().stream()
+                .filter(request -> request.extent() == id && request.expectedGeneration() == 0)
+                .forEach(request -> stowage.await(
+                        newNetwork().send(Objects.requireNonNull(keeper.chunk(request.chunk())), request)));
+    }
+
+    private int destination(final long id, final List<Integer> before) {
+        return chunks(id).stream()
                 .filter(chunk -> !before.contains(chunk))
                 .findAny()
                 .orElseThrow();
-        assertThat(segment(id, destination).generation).isGreaterThan(generation);
-        assertThat(text(segment(id, destination).data)).isEqualTo("new");
     }
 
     @Test

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests crashes, takeovers and the generations across them. */
 class ReplicaRestartTest extends ReplicaFixture {
@@ -60,7 +61,7 @@ class ReplicaRestartTest extends ReplicaFixture {
         network.heal();
         stowage.await(write);
 
-        assertReplicas(id, "newer");
+        assertReplicas(id, "older");
     }
 
     @Test
@@ -78,14 +79,43 @@ class ReplicaRestartTest extends ReplicaFixture {
         assertThat(read(id, 0, 3)).isEqualTo("new");
     }
 
-    @Test
-    void shouldReturnOneVersionWhileTheReplicasDiffer() {
-        final long id = written("old");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReturnOneVersionWhileTheReplicasDiffer(final boolean isListed) {
+        final long id = written("o");
+        stowage.await(write(id, 1, "ld"));
         interruptWrite(id, 0, "new");
 
-        restartUnlisted(List.of());
+        if (isListed) {
+            restart();
+        } else {
+            restartUnlisted(List.of());
+        }
 
-        assertThat(IntStream.range(0, 6).mapToObj(_ -> read(id, 0, 3))).containsOnly("old");
+        for (int i = 0; i < 6; i++) {
+            assertThat(read(id, 0, 3)).isEqualTo("old");
+            advance(1);
+        }
+    }
+
+    @Test
+    void shouldKeepTheMajorityIfTheOnlyReplicaOfAnInterruptedWriteIsLost() {
+        final long id = written("o");
+        stowage.await(write(id, 1, "ld"));
+        final List<Integer> majority = chunks(id).subList(1, 3);
+        final int reached = interruptWrite(id, 0, "new");
+        final FaultyNetwork next = newNetwork();
+        next.refuses = request -> request.operation() == Operation.CREATE;
+        restart(next);
+        advance(3);
+        assertThat(chunks(id)).isEqualTo(majority);
+
+        stowage.disk(reached).lose();
+        network.heal();
+
+        assertThat(read(id, 0, 3)).isEqualTo("old");
+        awaitRepair(id);
+        assertReplicas(id, "old");
     }
 
     @Test
@@ -120,7 +150,7 @@ class ReplicaRestartTest extends ReplicaFixture {
 
         stowage.await(write(id, 3, "two"));
 
-        assertReplicas(id, "onetwo");
+        assertReplicas(id, "...two");
     }
 
     @Test
@@ -165,6 +195,43 @@ class ReplicaRestartTest extends ReplicaFixture {
         assertThat(requests).allMatch(request -> failureOf(request) instanceof StowageException);
         assertThat(Objects.requireNonNull(oldTable.extent(id)).currentChunks()).hasSize(3);
         assertReplicas(id, "new");
+    }
+
+    /** The old keeper still reaches one disk, which its successor cannot fence. */
+    @Test
+    void shouldReadNothingOldOnAMachineThatIsCutOff() {
+        final long id = written("old");
+        final long unallocated = id + 1;
+        final int own = chunks(id).getFirst();
+        advance(2);
+        final ExtentKeeper replaced = keeper;
+        network.refuses = request -> request.chunk() != own;
+        final FaultyNetwork next = newNetwork();
+        next.refuses = request -> request.chunk() == own;
+        restart(next);
+        assertThat(allocate(KIND)).isEqualTo(unallocated);
+        stowage.stopServer();
+        stowage.onTick(replaced::poll);
+
+        List.of(id, unallocated).forEach(each -> stowage.await(write(each, 0, "new")));
+
+        for (final long each : List.of(id, unallocated)) {
+            assertThat(failureOf(replaced.replicas().read(each, 0, 3))).hasMessageContaining("has not been replaced");
+        }
+    }
+
+    @Test
+    void shouldKeepReadingWithoutTheServerAndOneDisk() {
+        final long id = written("old");
+        final int down = chunks(id).getFirst();
+        network.holds = request -> request.chunk() == down;
+        stowage.stopServer();
+
+        for (int i = 0; i < 20; i++) {
+            advance(3);
+            assertThat(read(id, 0, 3)).isEqualTo("old");
+            assertThat(read(id + 1, 0, 3)).isEqualTo("...");
+        }
     }
 
     @Test

@@ -70,7 +70,7 @@ class SegmentServerTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "LIST", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource
     void shouldRejectAnEpochThatAReadHasSupersededAlsoAfterARestart(final Operation operation) throws IOException {
         serve(Operation.READ, new FencingToken(6, 0), 10, 0);
         server = SegmentServer.open(directory, MANAGER, Map.of(Tier.CAPACITY, storage));
@@ -80,6 +80,22 @@ class SegmentServerTest {
         assertThat(reply.status()).isEqualTo(Status.FENCED);
         assertThat(reply.epoch()).isEqualTo(6);
         assertThat(storage.segments).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CREATE", "DELETE"})
+    void shouldRejectARepeatedStepOfACopyOrDeletionAlsoAfterARestart(final Operation operation) throws IOException {
+        final FencingToken first = new FencingToken(5, 6);
+        serve(operation, first, 0, 0);
+        serve(Operation.CREATE, new FencingToken(5, 7), 0, 0);
+        serve(Operation.WRITE, new FencingToken(5, 8), 0, 30);
+        server = SegmentServer.open(directory, MANAGER, Map.of(Tier.CAPACITY, storage));
+
+        assertThat(serve(operation, first, 0, 0).status()).isEqualTo(Status.FENCED);
+        assertThat(serve(Operation.WRITE, new FencingToken(5, 9), 30, 40).status())
+                .isEqualTo(Status.OK);
+        assertThat(serve(Operation.WRITE, new FencingToken(6, 1), 40, 50).status())
+                .isEqualTo(Status.OK);
     }
 
     @ParameterizedTest

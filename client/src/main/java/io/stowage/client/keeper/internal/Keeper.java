@@ -369,6 +369,7 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
                     calls,
                     (id, chunk) -> markStaleAsync(id, chunk, polledAtNs));
             replicas = new ReplicaRequests(link, access);
+            siblings.setDataPath(replicas::overrulesHighest);
         }
 
         findings = new Findings(
@@ -572,13 +573,19 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
     }
 
     private RequestedChanges.Request deletion(final ManagerProtocol protocol, final long nowNs) {
-        return (extent, origin) -> extent == null
-                ? TableChange.NEEDLESS
-                : accounting.remove(protocol, extent, origin).whenKnown(isStored -> {
-                    if (isStored) {
-                        onDeleted(extent, nowNs);
-                    }
-                });
+        return (extent, origin) -> {
+            if (extent == null) {
+                return TableChange.NEEDLESS;
+            }
+            if (replicas != null) {
+                replicas.onDeleting(extent.id());
+            }
+            return accounting.remove(protocol, extent, origin).whenKnown(isStored -> {
+                if (isStored) {
+                    onDeleted(extent, nowNs);
+                }
+            });
+        };
     }
 
     private void onDeleted(final Extent extent, final long nowNs) {
@@ -646,6 +653,10 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
     public CompletableFuture<ShardWrite> beginShardWrite(final long id, final long offset, final long length) {
         touch(id, polledAtNs);
         return Objects.requireNonNull(replicas).beginShardWrite(id, offset, length);
+    }
+
+    public boolean hasUnansweredWrites() {
+        return replicas != null && replicas.hasUnansweredWrites();
     }
 
     public FencingToken fencingToken() {

@@ -164,7 +164,9 @@ public final class Allocations {
         saveGranted();
         final PendingAllocation existing = pending.isEmpty() ? null : pending.get(id);
         if (existing != null && !existing.result.isDone()) {
-            return existing.result;
+            return hasKindOf(policy, existing.policy)
+                    ? existing.result
+                    : CompletableFuture.failedFuture(otherKind(id, existing.kind()));
         }
         final PendingAllocation allocation = new PendingAllocation(id, policy, currentBurst);
         if (stopCause != null) {
@@ -261,6 +263,24 @@ public final class Allocations {
         } catch (final TableUnavailableException ignored) {
             return false;
         }
+    }
+
+    /** An extent differs from its policy until it has been converted. */
+    private boolean isRequested(final Extent extent, final ExtentPolicy requested) {
+        return names(requested, extent.kind()) || hasKindOf(requested, table.policyOrNone(extent));
+    }
+
+    private static boolean hasKindOf(final ExtentPolicy policy, final ExtentPolicy other) {
+        return names(policy, other.performance()) || names(policy, other.capacity());
+    }
+
+    private static boolean names(final ExtentPolicy policy, final @Nullable ExtentKind kind) {
+        return kind != null && (kind.equals(policy.performance()) || kind.equals(policy.capacity()));
+    }
+
+    private static StowageException otherKind(final long id, final ExtentKind kind) {
+        return new StowageException(
+                "cannot allocate extent " + id + ": that id is in use with another kind, " + kind + "; use a new id");
     }
 
     /** Cancels the pending allocation of an extent, if there is one. */
@@ -364,6 +384,8 @@ public final class Allocations {
         if (table.holdsWrites(allocation.id)) {
             // An earlier allocation or a removal of this id may be pending.
             scheduleRetry(allocation, RETRY_DELAY_NS / 10);
+        } else if (extent != null && !isRequested(extent, allocation.policy)) {
+            fail(allocation, otherKind(allocation.id, extent.kind()));
         } else if (extent != null) {
             complete(allocation, extent);
         } else if (!usedIds.areKnown()) {

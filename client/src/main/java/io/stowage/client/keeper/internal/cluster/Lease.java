@@ -79,7 +79,7 @@ public final class Lease {
     }
 
     /** Reads the clock if there is one, because a call to the table may have blocked since the poll began. */
-    private long nowNs() {
+    public long nowNs() {
         return settings.clock == null ? polledAtNs : settings.clock.nanoTime();
     }
 

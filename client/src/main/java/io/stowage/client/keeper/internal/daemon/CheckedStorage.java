@@ -1,5 +1,6 @@
 package io.stowage.client.keeper.internal.daemon;
 
+import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentReply.Status;
 import io.stowage.client.keeper.SegmentRequest;
@@ -73,8 +74,12 @@ public final class CheckedStorage {
             return reply(Status.OTHER_GENERATION, epoch, stored);
         }
         // At generation 0, the segment is missing or holds the remains of a failed write or copy.
-        final byte[] data = stored == 0 || request.length() == 0 ? NO_DATA : storage.read(request);
-        return new SegmentReply(Status.OK, epoch, stored, data, List.of());
+        try {
+            final byte[] data = stored == 0 || request.length() == 0 ? NO_DATA : storage.read(request);
+            return new SegmentReply(Status.OK, epoch, stored, data, List.of());
+        } catch (final DamagedRangeException damaged) {
+            return reply(Status.DAMAGED, epoch, stored);
+        }
     }
 
     private static SegmentReply change(final SegmentStorage storage, final SegmentRequest request, final long epoch)

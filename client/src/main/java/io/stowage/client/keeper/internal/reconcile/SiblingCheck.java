@@ -20,11 +20,12 @@ import io.stowage.client.keeper.internal.writes.WriteGate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /**
- * Ends the differences that {@link SegmentGenerations} has found. Replicas follow the highest generation, and shards the
- * highest that enough of them share: the table gets that generation, and the other segments become stale. Without
- * enough, everything is kept and reported.
+ * Ends the differences that {@link SegmentGenerations} has found. Replicas follow the highest generation, unless the
+ * keeper's own data path overrules it. Shards follow the highest that enough of them share. The table gets that
+ * generation, and the other segments become stale. Without enough, everything is kept and reported.
  */
 @SuppressWarnings("doclint:missing")
 public final class SiblingCheck {
@@ -41,6 +42,7 @@ public final class SiblingCheck {
     private final Lease lease;
     private final WriteGate writes;
     private final Repairs repairs;
+    private BiPredicate<Extent, List<Long>> overrulesHighest = (_, _) -> false;
 
     public SiblingCheck(
             final TableAccess table,
@@ -59,6 +61,11 @@ public final class SiblingCheck {
         this.lease = lease;
         this.writes = writes;
         this.repairs = repairs;
+    }
+
+    /** Sets who may end a difference between replicas in favour of a lower generation, by a write. */
+    public void setDataPath(final BiPredicate<Extent, List<Long>> overrules) {
+        overrulesHighest = overrules;
     }
 
     public int poll(final long nowNs) {
@@ -99,6 +106,9 @@ public final class SiblingCheck {
                 .toList();
         if (listed.stream().allMatch(each -> each == extent.generation())) {
             onSettled(extent, nowNs);
+            return 0;
+        }
+        if (extent.kind().dataShards() == 0 && overrulesHighest.test(extent, listed)) {
             return 0;
         }
         final long agreed =

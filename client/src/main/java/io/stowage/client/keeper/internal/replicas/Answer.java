@@ -21,6 +21,8 @@ record Answer(int chunk, CompletableFuture<SegmentReply> future) {
         BEHIND,
         /** The segment has a write that the table does not know. */
         AHEAD,
+        /** The segment has that generation, but the range of the read is damaged. */
+        DAMAGED,
         /** The request was superseded, which says nothing about the segment. */
         FENCED,
         /** There is no reply. The request may have taken effect, or may still do so. */
@@ -47,6 +49,9 @@ record Answer(int chunk, CompletableFuture<SegmentReply> future) {
         if (reply.status() == Status.OK && reply.generation() == result) {
             return Outcome.MATCH;
         }
+        if (reply.status() == Status.DAMAGED && reply.generation() == result) {
+            return Outcome.DAMAGED;
+        }
         if (reply.generation() == base) {
             // No SegmentServer replies like this.
             return Outcome.FAILED;
@@ -71,8 +76,10 @@ record Answer(int chunk, CompletableFuture<SegmentReply> future) {
     }
 
     private static String describe(final int chunk, final SegmentReply reply) {
-        return reply.status() == Status.FENCED
-                ? "chunk " + chunk + " has seen a newer request, of epoch " + reply.epoch()
-                : "the segment on chunk " + chunk + " has generation " + reply.generation();
+        return switch (reply.status()) {
+            case FENCED -> "chunk " + chunk + " has seen a newer request, of epoch " + reply.epoch();
+            case DAMAGED -> "the segment on chunk " + chunk + " has a damaged block";
+            case OK, OTHER_GENERATION -> "the segment on chunk " + chunk + " has generation " + reply.generation();
+        };
     }
 }

@@ -125,8 +125,8 @@ final class DaemonCalls {
         return SpaceClass.provision(kind.spaceClass()) == Provision.THICK;
     }
 
-    CompletableFuture<SegmentReply> list(final Chunk chunk, final Tier tier) {
-        return sendWithoutRange(Operation.LIST, chunk, tier, 0, FencingToken.NONE);
+    CompletableFuture<SegmentReply> list(final Chunk chunk, final Tier tier, final long epoch) {
+        return sendWithoutRange(Operation.LIST, chunk, tier, 0, new FencingToken(epoch, 0));
     }
 
     CompletableFuture<SegmentReply> delete(

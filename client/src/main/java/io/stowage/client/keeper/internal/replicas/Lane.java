@@ -32,6 +32,18 @@ final class Lane {
         return requests.isEmpty();
     }
 
+    boolean hasWrite() {
+        return requests.stream().anyMatch(Request::isWrite);
+    }
+
+    boolean hasUnansweredWrite() {
+        return requests.stream().anyMatch(request -> request.isWrite() && !request.isAnswered());
+    }
+
+    void onDeleting() {
+        requests.forEach(Request::onDeleting);
+    }
+
     void add(final Request<?> request) {
         requests.add(request);
         bytes += costOf(request);

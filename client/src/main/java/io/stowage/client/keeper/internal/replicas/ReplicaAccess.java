@@ -26,12 +26,20 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("doclint:missing")
 public final class ReplicaAccess {
     static final String LOST = "it is lost, because no current replica remains";
-    static final String HELD = "the keeper holds its requests for a copy, the table or the server";
+    static final String HELD = "the keeper holds its requests for a copy, a repair, the table or the server";
+
+    static final String UNCONFIRMED =
+            "neither the server nor most disks confirm that this extent manager has not been replaced";
+    static final String PREDECESSOR_MAY_READ =
+            "an earlier extent manager may still read from disks that this one cannot reach";
 
     /** Marks a segment stale, like {@code ExtentKeeper.markStaleAsync}. */
     public interface StaleMarks {
         CompletableFuture<Boolean> mark(long extent, int chunk);
     }
+
+    final RangeRepairs rangeRepairs = new RangeRepairs(this);
+    final ReadLease readLease;
 
     private final ReplicaLink link;
     private final ReadOrder readOrder;
@@ -72,6 +80,7 @@ public final class ReplicaAccess {
         this.evidence = evidence;
         this.errors = errors;
         this.marks = marks;
+        readLease = new ReadLease(link.calls, chunks, lease, fencing, listings);
     }
 
     // Time and settings
@@ -95,9 +104,13 @@ public final class ReplicaAccess {
         return lease.admitsWrites() && fencing.isReady();
     }
 
-    /** Returns whether the extent's entry is about to change in a way that a write must wait for. */
+    /** Returns whether a write must wait for a change of the extent's entry, or for the repair of a range. */
     boolean holdsWrites(final long id) {
-        return table.holdsWrites(id);
+        return table.holdsWrites(id) || rangeRepairs.holdsWrites(id);
+    }
+
+    boolean isWriting(final long id) {
+        return writes.isWriting(id);
     }
 
     @Nullable
@@ -141,12 +154,43 @@ public final class ReplicaAccess {
         fencing.onAnswer(answer.reply().epoch());
     }
 
-    void setUnfinished(final long id, final @Nullable SegmentChange change) {
-        if (change == null) {
-            link.unfinishedWrites.remove(id);
-        } else {
-            link.unfinishedWrites.put(id, change);
-        }
+    long epoch() {
+        return fencing.epoch();
+    }
+
+    FencingToken nextToken() {
+        return fencing.next();
+    }
+
+    /** Returns the generation with which an extent continues, of those that its current replicas have. */
+    long chooseGeneration(final Extent extent, final List<Long> found) {
+        found.forEach(link::onSeen);
+        return GenerationChoice.of(found, extent.segments().size(), quorumOf(extent), proof.isProven());
+    }
+
+    void report(final String action, final Answer answer) {
+        errors.reportThrottled(action, new IOException(answer.describe()));
+    }
+
+    // Damage
+
+    CompletableFuture<RangeRepair.Intact> repairRange(final long id, final long offset, final int length) {
+        return rangeRepairs.repair(id, offset, length);
+    }
+
+    /** Returns the current replicas, without those that would hold up a repair and the writes behind it. */
+    List<Integer> responsiveReplicas(final Extent extent) {
+        return extent.currentChunks().stream()
+                .filter(chunk -> !link.calls.hasFailedRecently(chunk))
+                .toList();
+    }
+
+    /** Writes the intact bytes to a replica that has reported damage, without changing its generation. */
+    Answer rewrite(final Answer damaged, final Extent extent, final long offset, final byte[] intact) {
+        report("read a replica of extent " + extent.id() + " at offset " + offset, damaged);
+        final long generation = extent.generation();
+        return write(
+                damaged.chunk(), extent, fencing.next(), new SegmentChange(generation, generation, offset, intact));
     }
 
     // The table
@@ -162,7 +206,7 @@ public final class ReplicaAccess {
     }
 
     CompletableFuture<Boolean> markStale(final long id, final Answer answer) {
-        errors.reportThrottled("use a replica of extent " + id, new IOException(answer.describe()));
+        report("use a replica of extent " + id, answer);
         return marks.mark(id, answer.chunk());
     }
 

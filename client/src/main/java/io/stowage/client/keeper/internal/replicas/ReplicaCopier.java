@@ -6,37 +6,41 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentReply.Status;
 import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.client.keeper.internal.replicas.RangeRepair.Intact;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
 import org.agrona.collections.Long2LongHashMap;
-import org.jspecify.annotations.Nullable;
 
-/** The steps that copy one replica to the destinations of a repair or conversion, through this process. */
+/**
+ * The steps that copy one replica to the destinations of a repair or conversion, through this process.
+ *
+ * <p>A step gets a new token if an earlier one, repeated by the transport, could undo it: the first block after the
+ * creation, a block that is copied again, and the seal. The daemon then rejects that repetition.
+ */
 final class ReplicaCopier implements BlockCopier {
+    private final ReplicaAccess access;
     private final DaemonCalls calls;
-    private final LongFunction<@Nullable SegmentChange> unfinishedWrites;
     private final Extent extent;
     private final Chunk source;
     private final ExtentKind target;
     private final List<Chunk> destinations;
-    private final FencingToken token;
+    private FencingToken token;
 
     /** The bytes written at each offset. A block that is copied again must cover them, even if it is shorter now. */
     private final Long2LongHashMap writtenBytes = new Long2LongHashMap(0);
 
     ReplicaCopier(
-            final DaemonCalls calls,
-            final LongFunction<@Nullable SegmentChange> unfinishedWrites,
+            final ReplicaLink link,
             final Extent extent,
             final Chunk source,
             final ExtentKind target,
             final List<Chunk> destinations,
             final FencingToken token) {
-        this.calls = calls;
-        this.unfinishedWrites = unfinishedWrites;
+        access = link.access();
+        calls = link.calls;
         this.extent = extent;
         this.source = source;
         this.target = target;
@@ -52,39 +56,53 @@ final class ReplicaCopier implements BlockCopier {
     @Override
     public CompletableFuture<Long> copyBlock(final long offset, final int length) {
         return calls.read(source, extent.kind().tier(), extent.id(), token, extent.generation(), offset, length)
-                .thenApply(reply -> Answer.requireOk(source, reply))
-                .thenComposeAsync(
-                        reply -> write(offset, length, reply).thenApply(ignored -> reply.generation()), calls.inPoll());
+                .thenComposeAsync(reply -> intact(reply, offset, length), calls.inPoll())
+                .thenCompose(block -> write(offset, length, block.data()).thenApply(_ -> block.generation()));
     }
 
-    private CompletableFuture<?> write(final long offset, final int length, final SegmentReply block) {
+    private CompletableFuture<Intact> intact(final SegmentReply reply, final long offset, final int length) {
+        return reply.status() == Status.DAMAGED
+                ? access.repairRange(extent.id(), offset, length)
+                : CompletableFuture.completedFuture(new Intact(
+                        reply.generation(), Answer.requireOk(source, reply).data()));
+    }
+
+    private CompletableFuture<?> write(final long offset, final int length, final byte[] block) {
         final int bytes = DaemonCalls.isThick(target)
                 ? length
-                : Math.clamp(Math.max(block.data().length, writtenBytes.get(offset)), 0, length);
+                : Math.clamp(Math.max(block.length, writtenBytes.get(offset)), 0, length);
         if (bytes == 0) {
             return CompletableFuture.allOf();
         }
+        if (writtenBytes.isEmpty() || writtenBytes.containsKey(offset)) {
+            token = access.nextToken();
+        }
         writtenBytes.put(offset, bytes);
-        final byte[] data = bytes == block.data().length ? block.data() : Arrays.copyOf(block.data(), bytes);
+        final byte[] data = bytes == block.length ? block : Arrays.copyOf(block, bytes);
         return change(Operation.WRITE, new SegmentChange(0, 0, offset, data));
     }
 
     @Override
     public CompletableFuture<?> seal(final long generation) {
-        // A write that timed out may have reached the source after its block was copied, and still given its
-        // generation.
-        final SegmentChange late = unfinishedWrites.apply(extent.id());
-        return change(
-                Operation.WRITE,
-                late != null && late.generation() == generation
-                        ? new SegmentChange(0, generation, late.offset(), late.data())
-                        : new SegmentChange(0, generation, 0, DaemonCalls.NO_DATA));
+        token = access.nextToken();
+        return change(Operation.WRITE, new SegmentChange(0, generation, 0, DaemonCalls.NO_DATA));
     }
 
     private CompletableFuture<?> change(final Operation operation, final SegmentChange change) {
         return CompletableFuture.allOf(destinations.stream()
-                .map(chunk -> calls.change(operation, chunk, target, extent.id(), token, change)
-                        .thenApply(reply -> Answer.requireOk(chunk, reply)))
+                .map(chunk -> send(chunk, operation, change))
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Another block may overtake this one with a new token, which the daemon then demands. */
+    private CompletableFuture<SegmentReply> send(
+            final Chunk chunk, final Operation operation, final SegmentChange change) {
+        final FencingToken sent = token;
+        return calls.change(operation, chunk, target, extent.id(), sent, change)
+                .thenComposeAsync(
+                        reply -> reply.status() == Status.FENCED && !sent.equals(token)
+                                ? send(chunk, operation, change)
+                                : CompletableFuture.completedFuture(Answer.requireOk(chunk, reply)),
+                        calls.inPoll());
     }
 }

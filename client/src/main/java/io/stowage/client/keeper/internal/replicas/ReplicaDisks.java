@@ -12,8 +12,6 @@ import io.stowage.client.keeper.TieredDisks;
 import io.stowage.codecs.Tier;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /** The keeper's disks, made of the requests to single segments. */
 final class ReplicaDisks implements TieredDisks {
@@ -23,17 +21,12 @@ final class ReplicaDisks implements TieredDisks {
     private static final int MIN_BLOCK_BYTES = 4 << 10;
     private static final int MAX_BLOCK_BYTES = 1 << 20;
 
+    private final ReplicaLink link;
     private final DaemonCalls calls;
-    private final Generations generations;
-    private final LongFunction<@Nullable SegmentChange> unfinishedWrites;
 
-    ReplicaDisks(
-            final DaemonCalls calls,
-            final Generations generations,
-            final LongFunction<@Nullable SegmentChange> unfinishedWrites) {
-        this.calls = calls;
-        this.generations = generations;
-        this.unfinishedWrites = unfinishedWrites;
+    ReplicaDisks(final ReplicaLink link) {
+        this.link = link;
+        calls = link.calls;
     }
 
     @Override
@@ -46,7 +39,7 @@ final class ReplicaDisks implements TieredDisks {
         final List<Chunk> destinations = List.of(copy.destination());
         return copy.inBlocks(
                 blockBytes(extent.kind()),
-                new ReplicaCopier(calls, unfinishedWrites, extent, source, extent.kind(), destinations, copy.token()));
+                new ReplicaCopier(link, extent, source, extent.kind(), destinations, copy.token()));
     }
 
     @Override
@@ -62,14 +55,7 @@ final class ReplicaDisks implements TieredDisks {
         final Chunk source = conversion.sources().getFirst();
         return conversion.inBlocks(
                 blockBytes(target),
-                new ReplicaCopier(
-                        calls,
-                        unfinishedWrites,
-                        extent,
-                        source,
-                        target,
-                        conversion.destinations(),
-                        conversion.token()));
+                new ReplicaCopier(link, extent, source, target, conversion.destinations(), conversion.token()));
     }
 
     /** Returns a power of two, so that the blocks are aligned for direct I/O. */
@@ -88,9 +74,9 @@ final class ReplicaDisks implements TieredDisks {
 
     @Override
     public CompletableFuture<List<StoredSegment>> list(final Chunk chunk, final Tier tier) {
-        return calls.list(chunk, tier).thenApply(reply -> {
+        return calls.list(chunk, tier, link.epoch()).thenApply(reply -> {
             final List<StoredSegment> segments = Answer.requireOk(chunk, reply).segments();
-            segments.forEach(segment -> generations.onSeen(segment.generation()));
+            segments.forEach(segment -> link.onSeen(segment.generation()));
             return segments;
         });
     }

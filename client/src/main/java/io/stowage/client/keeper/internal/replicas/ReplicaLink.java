@@ -2,7 +2,8 @@ package io.stowage.client.keeper.internal.replicas;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.keeper.TieredDisks;
-import org.agrona.collections.Long2ObjectHashMap;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** What the keeper's disks share with its reads and writes. It exists before the keeper, which needs the disks. */
 @SuppressWarnings("doclint:missing")
@@ -11,8 +12,8 @@ public final class ReplicaLink {
     final DaemonCalls calls;
     final Generations generations = new Generations();
 
-    /** The write of each extent that some replicas may have, and others not. */
-    final Long2ObjectHashMap<SegmentChange> unfinishedWrites = new Long2ObjectHashMap<>();
+    /** Null until the keeper exists, and in a table's rebuild, which only lists. */
+    private @Nullable ReplicaAccess access;
 
     public ReplicaLink(final ReplicaSettings settings, final int manager) {
         this.settings = settings;
@@ -21,12 +22,25 @@ public final class ReplicaLink {
 
     /** Creates the disks that the keeper is to call. */
     public TieredDisks newDisks() {
-        return settings.disks.apply(new ReplicaDisks(calls, generations, unfinishedWrites::get));
+        return settings.disks.apply(new ReplicaDisks(this));
     }
 
     /** Notes a generation that all new ones must exceed. */
     public void onSeen(final long generation) {
         generations.onSeen(generation);
+    }
+
+    void bind(final ReplicaAccess keeper) {
+        access = keeper;
+    }
+
+    ReplicaAccess access() {
+        return Objects.requireNonNull(access);
+    }
+
+    /** Returns 0 while there is no epoch. */
+    long epoch() {
+        return access == null ? 0 : access.epoch();
     }
 
     static void requireFencing(final boolean isUsed) {

@@ -1,12 +1,17 @@
 package io.stowage.client.keeper.internal.replicas;
 
+import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.replicas.Answer.Outcome;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaRead extends Request<byte[]> {
     private enum State {
         WAITING,
-        READING
+        READING,
+        /** For a repair to put the range together, because every replica that has answered is damaged in it. */
+        REPAIRING
     }
 
     private State state = State.WAITING;
@@ -28,7 +35,15 @@ final class ReplicaRead extends Request<byte[]> {
 
     private Iterator<Integer> untried = Collections.emptyIterator();
     private @Nullable Answer answer;
-    private long highestAhead;
+
+    /** The generations of the replicas that were ahead of the table in this attempt. */
+    private final List<Long> ahead = new ArrayList<>();
+
+    /** The repair that this attempt has asked for; null if it has met no damage. */
+    private @Nullable CompletableFuture<RangeRepair.Intact> repair;
+
+    /** Whether the extent was in the table at some time since the call. */
+    private boolean hasExisted;
 
     ReplicaRead(final ReplicaAccess access, final long id, final long offset, final int length) {
         super(access, id, offset, length);
@@ -53,6 +68,12 @@ final class ReplicaRead extends Request<byte[]> {
     void release() {
         state = State.WAITING;
         answer = null;
+        repair = null;
+    }
+
+    @Override
+    void onDeleting() {
+        hasExisted = true;
     }
 
     @Override
@@ -60,6 +81,7 @@ final class ReplicaRead extends Request<byte[]> {
         return switch (state) {
             case WAITING -> begin();
             case READING -> Objects.requireNonNull(answer).isDone() && onAnswer(answer, lane);
+            case REPAIRING -> Objects.requireNonNull(repair).isDone() && onRepaired(repair);
         };
     }
 
@@ -67,8 +89,12 @@ final class ReplicaRead extends Request<byte[]> {
         if (!access.isActive()) {
             return waitFor(ReplicaAccess.HELD);
         }
+        if (!access.readLease.admitsReads()) {
+            return waitFor(ReplicaAccess.UNCONFIRMED);
+        }
         final Extent now = access.extentToRead(id);
-        if (now == null && extent != null) {
+        hasExisted |= now != null;
+        if (now == null && hasExisted) {
             return fail(failure("it was deleted"));
         }
         final Exception refusal = now == null ? null : refusal(now, false);
@@ -80,7 +106,7 @@ final class ReplicaRead extends Request<byte[]> {
         }
         extent = now;
         untried = access.readOrder(now).iterator();
-        highestAhead = 0;
+        ahead.clear();
         return askNext("no chunk is known");
     }
 
@@ -90,7 +116,7 @@ final class ReplicaRead extends Request<byte[]> {
             final int chunk = untried.next();
             if (asked != null && Extents.isCurrentOn(asked, chunk)) {
                 answer = access.read(chunk, asked, offset, asked.generation() == 0 ? 0 : (int) length);
-            } else if (highestAhead == 0) {
+            } else if (ahead.isEmpty()) {
                 answer = access.fence(chunk);
             } else {
                 return askNext(lastFailure);
@@ -99,9 +125,14 @@ final class ReplicaRead extends Request<byte[]> {
             waitFor("a replica has not replied");
             return true;
         }
-        if (asked != null && highestAhead != 0) {
-            access.adopt(asked, highestAhead);
+        if (asked != null && !ahead.isEmpty()) {
+            access.adopt(asked, access.chooseGeneration(asked, ahead));
             return retry("the table does not have the generation of its replicas yet");
+        }
+        if (repair != null) {
+            state = State.REPAIRING;
+            waitFor("its damaged blocks have not been repaired");
+            return true;
         }
         final Extent now = access.extentToRead(id);
         return (now != null && access.isLost(now)) ? fail(failure(ReplicaAccess.LOST)) : retry(lastFailure);
@@ -110,8 +141,12 @@ final class ReplicaRead extends Request<byte[]> {
     private boolean onAnswer(final Answer given, final Lane lane) {
         final long expected = extent == null ? 0 : extent.generation();
         final Outcome outcome = given.outcome(expected, expected);
-        if (outcome == Outcome.MATCH
-                || (outcome == Outcome.AHEAD && lane.hasSent(given.reply().generation()))) {
+        final boolean isOwnWrite =
+                outcome == Outcome.AHEAD && lane.hasSent(given.reply().generation());
+        if (isOwnWrite && given.reply().status() == SegmentReply.Status.DAMAGED) {
+            return onDamaged(given);
+        }
+        if (outcome == Outcome.MATCH || isOwnWrite) {
             final byte[] data = given.reply().data();
             return succeed(data.length == length ? data : Arrays.copyOf(data, (int) length));
         }
@@ -121,9 +156,30 @@ final class ReplicaRead extends Request<byte[]> {
                 return retry(given.describe());
             }
             case BEHIND -> access.onBehind(Objects.requireNonNull(extent), given);
-            case AHEAD -> highestAhead = Math.max(highestAhead, given.reply().generation());
+            case AHEAD -> ahead.add(given.reply().generation());
+            case DAMAGED -> {
+                return onDamaged(given);
+            }
             case MATCH, FAILED -> {}
         }
         return askNext(given.describe());
+    }
+
+    /** The read waits for the repair only if no other replica has the range intact. */
+    private boolean onDamaged(final Answer given) {
+        if (repair == null) {
+            repair = access.repairRange(id, offset, (int) length);
+        }
+        return askNext(given.describe());
+    }
+
+    private boolean onRepaired(final CompletableFuture<RangeRepair.Intact> result) {
+        if (!result.isCompletedExceptionally()) {
+            return succeed(result.resultNow().data());
+        }
+        final String reason = String.valueOf(result.exceptionNow().getMessage());
+        return result.exceptionNow() instanceof DamagedRangeException
+                ? fail(new DamagedRangeException(message(reason)))
+                : retry(reason);
     }
 }

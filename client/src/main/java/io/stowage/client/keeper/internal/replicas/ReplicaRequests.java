@@ -1,9 +1,11 @@
 package io.stowage.client.keeper.internal.replicas;
 
 import io.stowage.client.StowageException;
+import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ShardWrite;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,7 @@ public final class ReplicaRequests {
     public ReplicaRequests(final ReplicaLink link, final ReplicaAccess access) {
         this.link = link;
         this.access = access;
+        link.bind(access);
     }
 
     public CompletableFuture<byte[]> read(final long id, final long offset, final int length) {
@@ -38,6 +41,39 @@ public final class ReplicaRequests {
 
     public CompletableFuture<ShardWrite> beginShardWrite(final long id, final long offset, final long length) {
         return submit(new ShardTurn(access, id, offset, length));
+    }
+
+    /**
+     * Returns whether the replicas that have a listed generation are to give it up, because the majority lacks it. An
+     * empty write then moves the majority past it, and marks them stale.
+     */
+    public boolean overrulesHighest(final Extent extent, final List<Long> listed) {
+        if (access.chooseGeneration(extent, listed) == Collections.max(listed)) {
+            return false;
+        }
+        // A write of the application does the same. If this one fails, the next check asks again.
+        if (!hasWrite(extent.id())) {
+            final CompletableFuture<?> _ = write(extent.id(), 0, DaemonCalls.NO_DATA);
+        }
+        return true;
+    }
+
+    private boolean hasWrite(final long id) {
+        final Lane lane = lanesByExtent.get(id);
+        return lane != null && lane.hasWrite();
+    }
+
+    /** Returns whether the application still waits for the result of a write. */
+    public boolean hasUnansweredWrites() {
+        return stopCause == null && lanes.stream().anyMatch(Lane::hasUnansweredWrite);
+    }
+
+    /** Keeps the reads that were called so far from taking the extent for one that was never allocated. */
+    public void onDeleting(final long id) {
+        final Lane lane = lanesByExtent.get(id);
+        if (lane != null) {
+            lane.onDeleting();
+        }
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> submit(final Request<T> request) {
@@ -74,8 +110,10 @@ public final class ReplicaRequests {
         int work = link.calls.poll(nowNs);
         if (stopCause != null) {
             failAll(stopCause);
-        } else if (!lanes.isEmpty()) {
-            work += pollLanes();
+        } else {
+            access.readLease.poll(!lanes.isEmpty(), nowNs);
+            // The lanes go second, so that the writes which a repair has held go on before a read asks for the next.
+            work += access.rangeRepairs.poll() + (lanes.isEmpty() ? 0 : pollLanes());
         }
         return work + runCompletions();
     }
@@ -102,6 +140,7 @@ public final class ReplicaRequests {
     }
 
     private void failAll(final StowageException cause) {
+        access.rangeRepairs.failAll(cause);
         lanes.forEach(lane -> lane.failAll(cause, completions));
         lanes.clear();
         lanesByExtent.clear();

@@ -4,6 +4,8 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentWrite;
 import io.stowage.client.keeper.internal.calls.CallDispatcher;
 import io.stowage.client.keeper.internal.replicas.Answer.Outcome;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * repairs can end between the attempts, and the requests of an earlier attempt are rejected.
  *
  * <p>An earlier keeper may have left a write on some replicas. A probe finds it first, and the replicas that do not
- * answer become stale before this write is sent. The current replicas thus never hold two different unfinished writes,
+ * answer, or lose the {@link GenerationChoice}, become stale before this write is sent. The current replicas thus never hold two different unfinished writes,
  * between which a later keeper could not choose.
  */
 final class ReplicaWrite extends Request<@Nullable Void> {
@@ -83,18 +85,6 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     }
 
     @Override
-    void onEnded() {
-        forgetChange();
-    }
-
-    private void forgetChange() {
-        if (change != null) {
-            change = null;
-            access.setUnfinished(id, null);
-        }
-    }
-
-    @Override
     boolean step(final Lane lane) {
         return switch (state) {
             case WAITING -> begin(lane);
@@ -110,6 +100,9 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         if (!access.isActive() || access.holdsWrites(id)) {
             return waitFor(ReplicaAccess.HELD);
         }
+        if (!access.readLease.admitsWrites()) {
+            return waitFor(ReplicaAccess.PREDECESSOR_MAY_READ);
+        }
         final Extent extent = access.extent(id);
         if (extent == null) {
             return fail(failure("it is not allocated, or was deleted"));
@@ -120,7 +113,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         }
         if (change != null && extent.generation() != change.base() && extent.generation() != change.generation()) {
             // A salvage or an earlier keeper's write has replaced what this one builds on.
-            forgetChange();
+            change = null;
             return true;
         }
         if (extent.generation() == 0 && change == null && access.isUnexplained(id)) {
@@ -164,7 +157,6 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         }
         if (change == null) {
             change = new SegmentChange(extent.generation(), access.nextGeneration(extent), offset, data);
-            access.setUnfinished(id, change);
             lane.onSent(change.generation());
         }
         final ExtentWrite write = Objects.requireNonNull(open);
@@ -178,26 +170,27 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     /** Judges the answers to a probe or write, and marks the replicas stale that cannot follow it. */
     private boolean onAnswers(final long base, final long result, final State next) {
         int matches = 0;
-        long highestAhead = 0;
+        final List<Long> found = new ArrayList<>();
         for (final Answer answer : answers) {
             switch (answer.outcome(base, result)) {
                 case MATCH -> matches++;
-                case AHEAD ->
-                    highestAhead = Math.max(highestAhead, answer.reply().generation());
+                case AHEAD -> found.add(answer.reply().generation());
                 case FENCED -> {
                     access.onFenced(answer);
                     return retry(answer.describe());
                 }
-                case BEHIND, FAILED -> {}
+                case BEHIND, DAMAGED, FAILED -> {}
             }
         }
         final boolean hasQuorum = matches >= access.quorumOf(asked());
-        // Like the keeper, follow the highest generation. Its write may have been acknowledged, if the table is
-        // outdated.
-        if (highestAhead > asked().generation() && (state == State.PROBING || !hasQuorum)) {
-            release();
-            access.adopt(asked(), highestAhead);
-            return retry("the table does not have the generation of its replicas yet");
+        if (!found.isEmpty() && (state == State.PROBING || !hasQuorum)) {
+            found.addAll(Collections.nCopies(matches, asked().generation()));
+            final long chosen = access.chooseGeneration(asked(), found);
+            if (chosen > asked().generation()) {
+                release();
+                access.adopt(asked(), chosen);
+                return retry("the table does not have the generation of its replicas yet");
+            }
         }
         final List<Answer> missed = answers.stream()
                 .filter(answer -> answer.outcome(base, result) != Outcome.MATCH)

@@ -60,6 +60,9 @@ final class ShardTurn extends Request<ShardWrite> {
         if (!access.isActive() || access.holdsWrites(id)) {
             return waitFor(ReplicaAccess.HELD);
         }
+        if (!access.readLease.admitsWrites()) {
+            return waitFor(ReplicaAccess.PREDECESSOR_MAY_READ);
+        }
         final Extent extent = access.extent(id);
         if (extent == null) {
             return fail(failure("it is not allocated, or was deleted"));

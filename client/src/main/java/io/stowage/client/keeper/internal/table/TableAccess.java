@@ -316,7 +316,7 @@ public final class TableAccess {
     /**
      * Returns an extent's policy, or the empty policy if the table throws. Used for work that must proceed regardless.
      */
-    ExtentPolicy policyOrNone(final Extent extent) {
+    public ExtentPolicy policyOrNone(final Extent extent) {
         try {
             return policy(extent);
         } catch (final TableUnavailableException ignored) {

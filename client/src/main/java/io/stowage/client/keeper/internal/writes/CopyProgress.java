@@ -78,6 +78,9 @@ public final class CopyProgress implements ApiFactory.CopyControl {
      */
     private long sourceGeneration;
 
+    /** The lowest generation at which a block was read. */
+    private long oldestBlockGeneration = Long.MAX_VALUE;
+
     /**
      * Creates the state of a copy that has not begun.
      *
@@ -309,6 +312,7 @@ public final class CopyProgress implements ApiFactory.CopyControl {
             if (minGeneration >= writtenGeneration) {
                 sourceGeneration = Math.max(sourceGeneration, generation);
             }
+            oldestBlockGeneration = Math.min(oldestBlockGeneration, generation);
             blocks.onCopied(block);
         });
     }
@@ -317,6 +321,11 @@ public final class CopyProgress implements ApiFactory.CopyControl {
         if (!adoptsSourceGeneration && sourceGeneration > now.generation()) {
             // Sealing it with the table's generation would hide that it differs from its siblings.
             fail("a shard has generation " + sourceGeneration + ", but the table has " + now.generation());
+            return;
+        }
+        if (sourceGeneration > Math.max(now.generation(), oldestBlockGeneration)) {
+            // A write that had timed out may have reached the source after its block was read.
+            fail("an unfinished write has given a source generation " + sourceGeneration + " during the copy");
             return;
         }
         if (!isFlushed(table, now)) {

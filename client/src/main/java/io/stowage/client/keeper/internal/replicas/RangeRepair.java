@@ -1,0 +1,155 @@
+package io.stowage.client.keeper.internal.replicas;
+
+import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
+
+import io.stowage.client.keeper.DamagedRangeException;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.internal.replicas.Answer.Outcome;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Heals a range that is damaged on some replicas, in one attempt. A piece that one replica has intact is written to those
+ * that report damage. A piece that none has intact is halved, down to single blocks.
+ *
+ * <p>The repair keeps the generation, and a daemon applies it only to that generation. So it can never undo a write.
+ */
+final class RangeRepair {
+    /** Bounds the requests, which must fit the application's transport like those of a copy. */
+    private static final int MAX_PIECE_BYTES = 1 << 20;
+
+    /** The bytes of the requested range, as they are in one generation. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Intact(long generation, byte[] data) {}
+
+    private enum State {
+        /** For the open write of the extent to end. */
+        WAITING,
+        /** For each current replica's copy of a piece. */
+        READING,
+        /** For the damaged replicas to store that piece. */
+        WRITING
+    }
+
+    private record Piece(long offset, int length) {}
+
+    /** Succeeds even if a replica does not take its repair. Fails with a {@link DamagedRangeException} if a block is damaged on all. */
+    final CompletableFuture<Intact> result = new CompletableFuture<>();
+
+    final long id;
+
+    private final ReplicaAccess access;
+    private final long offset;
+    private final int length;
+    private final Deque<Piece> pieces = new ArrayDeque<>();
+    private State state = State.WAITING;
+    private @Nullable Extent extent;
+    private byte[] data = DaemonCalls.NO_DATA;
+    private List<Answer> answers = List.of();
+
+    RangeRepair(final ReplicaAccess access, final long id, final long offset, final int length) {
+        this.access = access;
+        this.id = id;
+        this.offset = offset;
+        this.length = length;
+    }
+
+    /** Takes the next step if it can, and returns whether it has. */
+    boolean step() {
+        if (result.isDone() || !answers.stream().allMatch(Answer::isDone)) {
+            return false;
+        }
+        return switch (state) {
+            case WAITING -> !access.isWriting(id) && begin();
+            case READING -> onRead(pieces.removeFirst());
+            case WRITING -> onWritten();
+        };
+    }
+
+    private boolean begin() {
+        final Extent now = access.extentToRead(id);
+        if (!access.isActive() || now == null || now.kind().dataShards() > 0) {
+            return fail("it cannot be repaired now");
+        }
+        extent = now;
+        data = new byte[length];
+        // Only a write of a whole block heals it.
+        final long end = Math.min(
+                Math.ceilDiv(offset + length, BLOCK_BYTES) * BLOCK_BYTES,
+                now.kind().segmentBytes());
+        for (long at = offset - offset % BLOCK_BYTES; at < end; at += MAX_PIECE_BYTES) {
+            pieces.add(new Piece(at, (int) Math.min(MAX_PIECE_BYTES, end - at)));
+        }
+        return readNext();
+    }
+
+    private boolean readNext() {
+        final Piece piece = pieces.peekFirst();
+        if (piece == null) {
+            return result.complete(new Intact(extent().generation(), data));
+        }
+        answers = access.responsiveReplicas(extent()).stream()
+                .map(chunk -> access.read(chunk, extent(), piece.offset, piece.length))
+                .toList();
+        state = State.READING;
+        return true;
+    }
+
+    private boolean onRead(final Piece piece) {
+        final List<Answer> intact = answersWith(Outcome.MATCH);
+        final List<Answer> damaged = answersWith(Outcome.DAMAGED);
+        if (!intact.isEmpty()) {
+            final byte[] bytes = Arrays.copyOf(intact.getFirst().reply().data(), piece.length);
+            keep(piece, bytes);
+            answers = damaged.stream()
+                    .map(answer -> access.rewrite(answer, extent(), piece.offset, bytes))
+                    .toList();
+            state = State.WRITING;
+            return true;
+        }
+        if (damaged.size() < 2 || piece.length <= BLOCK_BYTES) {
+            final String reason = "no replica has the " + piece.length + " bytes at offset " + piece.offset
+                    + " intact: " + answers.stream().map(Answer::describe).collect(Collectors.joining("; "));
+            return damaged.size() == extent().currentChunks().size()
+                    ? result.completeExceptionally(new DamagedRangeException(reason))
+                    : fail(reason);
+        }
+        final int half = Math.ceilDiv(piece.length, BLOCK_BYTES) / 2 * BLOCK_BYTES;
+        pieces.addFirst(new Piece(piece.offset + half, piece.length - half));
+        pieces.addFirst(new Piece(piece.offset, half));
+        return readNext();
+    }
+
+    private void keep(final Piece piece, final byte[] bytes) {
+        final long from = Math.max(offset, piece.offset);
+        final long to = Math.min(offset + length, piece.offset + piece.length);
+        System.arraycopy(bytes, (int) (from - piece.offset), data, (int) (from - offset), (int) (to - from));
+    }
+
+    private boolean onWritten() {
+        answersWith(Outcome.FAILED).forEach(answer -> access.report("repair a replica of extent " + id, answer));
+        return readNext();
+    }
+
+    private List<Answer> answersWith(final Outcome outcome) {
+        final long generation = extent().generation();
+        return answers.stream()
+                .filter(answer -> answer.outcome(generation, generation) == outcome)
+                .toList();
+    }
+
+    boolean fail(final String reason) {
+        return result.completeExceptionally(new IOException(reason));
+    }
+
+    private Extent extent() {
+        return Objects.requireNonNull(extent);
+    }
+}

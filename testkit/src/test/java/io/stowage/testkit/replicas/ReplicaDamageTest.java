@@ -1,0 +1,99 @@
+package io.stowage.testkit.replicas;
+
+import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stowage.client.keeper.DamagedRangeException;
+import io.stowage.client.keeper.SegmentRequest.Operation;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests reads and rebuilds of replicas that have damaged blocks. */
+class ReplicaDamageTest extends ReplicaFixture {
+    private static final String TEXT = IntStream.range(0, SIZE / BLOCK_BYTES)
+            .mapToObj(block -> Character.toString('a' + block).repeat(BLOCK_BYTES))
+            .reduce("", String::concat);
+
+    private void damage(final long id, final int replica, final int block) {
+        final MemoryStorage.Stored stored = segment(id, chunks(id).get(replica));
+        stored.data[block * BLOCK_BYTES + 7] ^= 1;
+        stored.damagedBlocks.set(block);
+    }
+
+    private boolean isIntact(final long id) {
+        return chunks(id).stream()
+                .allMatch(chunk -> segment(id, chunk).damagedBlocks.isEmpty());
+    }
+
+    @Test
+    void shouldReadAnotherReplicaAndHealTheWholeBlock() {
+        final long id = written(TEXT);
+        final List<Integer> before = chunks(id);
+        damage(id, 1, 2);
+
+        assertThat(IntStream.range(0, 3).mapToObj(_ -> read(id, 2 * BLOCK_BYTES + 6, 3)))
+                .containsOnly("ccc");
+
+        stowage.await("the block is healed", () -> isIntact(id));
+        assertThat(chunks(id)).isEqualTo(before);
+        assertReplicas(id, TEXT);
+        assertThat(stowage.errors())
+                .anyMatch(error -> error.toString().contains("chunk " + before.get(1) + " has a damaged block"));
+    }
+
+    @Test
+    void shouldPutARangeTogetherIfEachReplicaHasAnotherBadBlock() {
+        final long id = written(TEXT);
+        IntStream.range(0, 3).forEach(replica -> damage(id, replica, 4 + replica));
+
+        assertThat(read(id, 1, SIZE - 2)).isEqualTo(TEXT.substring(1, SIZE - 1));
+
+        assertThat(isIntact(id)).isTrue();
+        assertReplicas(id, TEXT);
+    }
+
+    @Test
+    void shouldRebuildFromReplicasThatEachHaveABadBlock() {
+        final long id = written(TEXT);
+        final int lost = chunks(id).getFirst();
+        damage(id, 1, 3);
+        damage(id, 2, 9);
+
+        stowage.disk(lost).lose();
+        stowage.await("it is rebuilt", () -> extent(id).indexOf(lost) < 0);
+
+        assertThat(IntStream.range(0, 3).mapToObj(_ -> read(id, 0, SIZE))).containsOnly(TEXT);
+        stowage.await("all blocks are healed", () -> isIntact(id));
+        assertReplicas(id, TEXT);
+    }
+
+    @Test
+    void shouldFailOnlyTheBlockThatIsDamagedEverywhereUntilItIsOverwritten() {
+        final long id = written(TEXT);
+        IntStream.range(0, 3).forEach(replica -> damage(id, replica, 1));
+
+        assertThat(failureOf(replicas.read(id, 0, SIZE)))
+                .isInstanceOf(DamagedRangeException.class)
+                .hasMessageContaining("4096 bytes at offset 4096");
+        assertThat(read(id, 2 * BLOCK_BYTES, 1)).isEqualTo("c");
+
+        stowage.await(write(id, BLOCK_BYTES, "b".repeat(BLOCK_BYTES)));
+        assertThat(read(id, 0, SIZE)).isEqualTo(TEXT);
+    }
+
+    @Test
+    void shouldNotUndoAWriteWithALateRepair() {
+        final long id = written(TEXT);
+        damage(id, 0, 0);
+        network.holds = request ->
+                request.operation() == Operation.WRITE && request.generation() == request.expectedGeneration();
+        IntStream.range(0, 3).forEach(_ -> read(id, 0, 1));
+        stowage.await("the repair is sent", () -> !network.held.isEmpty());
+
+        stowage.await(write(id, 0, "x".repeat(BLOCK_BYTES)));
+        stowage.await(network.deliver(network.held.getFirst()));
+
+        assertReplicas(id, "x".repeat(BLOCK_BYTES) + TEXT.substring(BLOCK_BYTES));
+    }
+}
