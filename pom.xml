@@ -37,6 +37,7 @@
     <module>engine/scenario</module>
     <module>client/sqlite</module>
     <module>client/postgres</module>
+    <module>client/store</module>
     <module>server</module>
     <module>server/common</module>
     <module>server/api</module>
@@ -214,6 +215,11 @@
       <dependency>
         <groupId>io.stowage</groupId>
         <artifactId>stowage-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.stowage</groupId>
+        <artifactId>stowage-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -53,6 +53,11 @@
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
+      <artifactId>stowage-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
       <artifactId>stowage-testkit</artifactId>
       <scope>test</scope>
     </dependency>

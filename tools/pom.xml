@@ -120,11 +120,12 @@
               <!-- The modules check their own comments. -->
               <doclint>none</doclint>
               <legacyMode>true</legacyMode>
-              <sourcepath>${project.basedir}/../client/src/main/java:${project.basedir}/../client/sqlite/src/main/java:${project.basedir}/../client/postgres/src/main/java:${project.basedir}/../tools/agent/src/main/java:${project.basedir}/../codecs/target/generated-sources/sbe</sourcepath>
+              <sourcepath>${project.basedir}/../client/src/main/java:${project.basedir}/../client/sqlite/src/main/java:${project.basedir}/../client/postgres/src/main/java:${project.basedir}/../client/store/src/main/java:${project.basedir}/../tools/agent/src/main/java:${project.basedir}/../codecs/target/generated-sources/sbe</sourcepath>
               <sourceFileIncludes>
                 <include>io/stowage/client/**/*.java</include>
                 <include>io/stowage/sqlite/*.java</include>
                 <include>io/stowage/postgres/*.java</include>
+                <include>io/stowage/store/*.java</include>
                 <include>io/stowage/agent/ChunkDirectory.java</include>
                 <!-- The enums in the signatures of the classes above. -->
                 <include>io/stowage/codecs/AdminState.java</include>
@@ -170,7 +171,7 @@
               <groups>
                 <group>
                   <title>Main packages</title>
-                  <packages>io.stowage.client:io.stowage.client.keeper:io.stowage.client.chunk:io.stowage.client.blocking:io.stowage.agent:io.stowage.codecs</packages>
+                  <packages>io.stowage.client:io.stowage.client.keeper:io.stowage.client.chunk:io.stowage.client.blocking:io.stowage.store:io.stowage.agent:io.stowage.codecs</packages>
                 </group>
                 <group>
                   <title>Extent tables</title>

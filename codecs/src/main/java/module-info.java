@@ -10,5 +10,6 @@ module stowage.codecs {
             stowage.client,
             stowage.sqlite,
             stowage.postgres,
+            stowage.store,
             stowage.agent;
 }

@@ -53,6 +53,7 @@ class ModuleRulesTest {
         "client,   codecs",
         "sqlite,   codecs client",
         "postgres, client",
+        "store,    codecs client",
         "memory,   client",
         "testkit,  codecs engine client",
         "scenario, codecs engine client",

@@ -81,7 +81,7 @@ class ReleaseIT {
 
     @Test
     void shouldPublishTheSdkWithSourcesJavadocAndModuleNames() throws IOException {
-        for (final String module : List.of("client", "codecs", "postgres", "sqlite", "testkit")) {
+        for (final String module : List.of("client", "codecs", "postgres", "sqlite", "store", "testkit")) {
             assertThat(artifact(module, "-sources.jar")).isNotEmptyFile();
             assertThat(artifact(module, "-javadoc.jar")).isNotEmptyFile();
             final Path renamed = Files.copy(artifact(module, ".jar"), scratch.resolve(module + ".jar"));
