@@ -90,8 +90,8 @@ final class ReplicaDaemon {
     /** What is written to the empty mount point, while the disk is not mounted. */
     private @Nullable Map<Name, Stored> mountPoint;
 
-    /** The token of the last change of each segment, since the daemon started. */
-    private final Map<Name, FencingToken> lastChanges = new HashMap<>();
+    /** The last change of each segment. A restart forgets one whose base generation protects it. */
+    private final Map<Name, SegmentRequest> lastChanges = new HashMap<>();
 
     private long acceptedEpoch;
     private long mountsAtMs;
@@ -142,7 +142,10 @@ final class ReplicaDaemon {
                     Cluster.EM,
                     Map.of(Tier.CAPACITY, new Storage(Tier.CAPACITY), Tier.PERFORMANCE, new Storage(Tier.PERFORMANCE)));
             servingIncarnation = disk.incarnation;
-            lastChanges.clear();
+            lastChanges
+                    .values()
+                    .removeIf(change -> change.expectedGeneration() != 0
+                            || (change.operation() == Operation.CREATE && change.generation() != 0));
         }
         final SegmentReply reply = server.serve(request);
         if (reply.status() == SegmentReply.Status.OK && request.token().epoch() != 0) {
@@ -161,7 +164,8 @@ final class ReplicaDaemon {
                 () -> served.get() + " after the epoch " + acceptedEpoch);
         acceptedEpoch = token.epoch();
         if (!Set.of(Operation.READ, Operation.FENCE, Operation.LIST).contains(accepted.operation())) {
-            final FencingToken last = lastChanges.put(new Name(accepted.extent(), accepted.tier()), token);
+            final SegmentRequest previous = lastChanges.put(new Name(accepted.extent(), accepted.tier()), accepted);
+            final FencingToken last = previous == null ? null : previous.token();
             history.require(
                     last == null || last.epoch() < token.epoch() || last.sequence() <= token.sequence(),
                     ReplicaOracle.INVARIANT,

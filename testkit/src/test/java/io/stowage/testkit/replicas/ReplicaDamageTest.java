@@ -83,6 +83,26 @@ class ReplicaDamageTest extends ReplicaFixture {
     }
 
     @Test
+    void shouldReplaceAReplicaThatKeepsFailingReadsButNotAfterAShortOutage() {
+        final long id = written(TEXT);
+        final int failing = chunks(id).getFirst();
+        final MemoryStorage.Stored unreadable = segment(id, failing);
+        network.refuses = request -> request.chunk() == failing && request.operation() == Operation.READ;
+
+        for (int second = 0;
+                second < 180 && extent(id).indexOf(failing) >= 0 && unreadable.equals(segment(id, failing));
+                second++) {
+            assertThat(read(id, 0, 1)).isEqualTo("a");
+            assertThat(second >= 55 || chunks(id).size() == 3).isTrue();
+            advance(1);
+        }
+
+        assertThat(chunks(id)).map(chunk -> segment(id, chunk)).doesNotContain(unreadable);
+        awaitRepair(id);
+        assertReplicas(id, TEXT);
+    }
+
+    @Test
     void shouldNotUndoAWriteWithALateRepair() {
         final long id = written(TEXT);
         damage(id, 0, 0);

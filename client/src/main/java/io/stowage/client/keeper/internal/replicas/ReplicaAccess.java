@@ -41,6 +41,7 @@ public final class ReplicaAccess {
     final RangeRepairs rangeRepairs = new RangeRepairs(this);
     final ReadLease readLease;
 
+    private final ReadFailures readFailures = new ReadFailures();
     private final ReplicaLink link;
     private final ReadOrder readOrder;
     private final TableAccess table;
@@ -178,6 +179,16 @@ public final class ReplicaAccess {
         return rangeRepairs.repair(id, offset, length);
     }
 
+    /** Notes the answer that has ended a read, and the failures before it. A chunk that is down is the server's to give up. */
+    void onRead(final Extent extent, final Answer success, final List<Answer> failures) {
+        readFailures.onRead(extent.id(), success.chunk());
+        for (final Answer failure : failures) {
+            if (chunks.isAlive(failure.chunk()) && readFailures.onFailed(extent.id(), failure.chunk(), runningNs())) {
+                onBehind(extent, failure);
+            }
+        }
+    }
+
     /** Returns the current replicas, without those that would hold up a repair and the writes behind it. */
     List<Integer> responsiveReplicas(final Extent extent) {
         return extent.currentChunks().stream()
@@ -210,7 +221,7 @@ public final class ReplicaAccess {
         return marks.mark(id, answer.chunk());
     }
 
-    /** Has an outdated replica repaired, unless the layout has changed since {@code asked}. Nothing waits for the mark. */
+    /** Has an outdated or unreadable replica repaired, unless the layout has changed since {@code asked}. Nothing waits for the mark. */
     void onBehind(final Extent asked, final Answer answer) {
         final Extent now = table.extentToRead(asked.id());
         if (now != null && now.kind().equals(asked.kind()) && Extents.isCurrentOn(now, answer.chunk())) {

@@ -39,6 +39,8 @@ final class ReplicaRead extends Request<byte[]> {
     /** The generations of the replicas that were ahead of the table in this attempt. */
     private final List<Long> ahead = new ArrayList<>();
 
+    private final List<Answer> failures = new ArrayList<>();
+
     /** The repair that this attempt has asked for; null if it has met no damage. */
     private @Nullable CompletableFuture<RangeRepair.Intact> repair;
 
@@ -107,6 +109,7 @@ final class ReplicaRead extends Request<byte[]> {
         extent = now;
         untried = access.readOrder(now).iterator();
         ahead.clear();
+        failures.clear();
         return askNext("no chunk is known");
     }
 
@@ -147,6 +150,9 @@ final class ReplicaRead extends Request<byte[]> {
             return onDamaged(given);
         }
         if (outcome == Outcome.MATCH || isOwnWrite) {
+            if (extent != null && extent.generation() != 0 && length > 0) {
+                access.onRead(extent, given, failures);
+            }
             final byte[] data = given.reply().data();
             return succeed(data.length == length ? data : Arrays.copyOf(data, (int) length));
         }
@@ -160,7 +166,8 @@ final class ReplicaRead extends Request<byte[]> {
             case DAMAGED -> {
                 return onDamaged(given);
             }
-            case MATCH, FAILED -> {}
+            case FAILED -> failures.add(given);
+            case MATCH -> {}
         }
         return askNext(given.describe());
     }
