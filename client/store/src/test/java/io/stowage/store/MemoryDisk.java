@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -55,6 +56,7 @@ final class MemoryDisk {
 
     private sealed interface Change {}
 
+    @SuppressWarnings("ArrayRecordComponent") // Changes are compared by identity.
     private record Sector(Inode file, long index, byte[] bytes) implements Change {}
 
     private record Length(Inode file, long size) implements Change {}
@@ -78,7 +80,7 @@ final class MemoryDisk {
     /** Returns the disk that a power cut leaves. The unflushed changes are numbered in their order. */
     synchronized MemoryDisk afterPowerCut(final IntPredicate survives) {
         final Map<String, Inode> survivors = new TreeMap<>(durableNames);
-        final Map<Inode, Content> contents = new IdentityHashMap<>();
+        final Map<Inode, Content> contents = new HashMap<>();
         for (int i = 0; i < unflushed.size(); i++) {
             if (survives.test(i)) {
                 switch (unflushed.get(i)) {

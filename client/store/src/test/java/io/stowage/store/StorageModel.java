@@ -61,7 +61,8 @@ final class StorageModel {
                 ? Version.ABSENT
                 : new Version(
                         request.generation(),
-                        ByteBuffer.wrap(base.data.array().clone())
+                        ByteBuffer.allocate(SEGMENT_BYTES)
+                                .put(0, base.data, 0, SEGMENT_BYTES)
                                 .put((int) (request.offset() - start(extent)), request.data()));
         versions.addAll(List.of(base, next));
         switch (request.operation()) {
