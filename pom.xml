@@ -32,12 +32,12 @@
     <module>engine</module>
     <module>server/fixtures</module>
     <module>client</module>
+    <module>client/store</module>
     <module>sim/table</module>
     <module>testkit</module>
     <module>engine/scenario</module>
     <module>client/sqlite</module>
     <module>client/postgres</module>
-    <module>client/store</module>
     <module>server</module>
     <module>server/common</module>
     <module>server/api</module>

@@ -32,6 +32,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Users choose the version, so use only what JUnit 5 has. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

@@ -34,6 +34,7 @@ final class Cluster implements AutoCloseable {
     final Set<Integer> unlistedChunks = ConcurrentHashMap.newKeySet();
     final LocalServer server;
     final VirtualExecutor executor;
+    final KitTransport transport;
 
     /** Changes when a standby takes over. */
     volatile String managerDirectory = "extent-manager";
@@ -45,6 +46,7 @@ final class Cluster implements AutoCloseable {
 
     Cluster(final int expectedDisks, final long seed) {
         executor = new VirtualExecutor(seed, nowMs::get);
+        transport = new KitTransport(drive, executor, nowMs::get);
         server = new LocalServer(expectedDisks, seed, observed -> {
             observed.failListings(unlistedChunks);
             if (observed.table instanceof SqlExtentTable table) {
@@ -98,6 +100,7 @@ final class Cluster implements AutoCloseable {
             isInApplication = true;
             try {
                 executor.runDue();
+                transport.repeatDueRequests();
                 pollers.forEach(Runnable::run);
             } finally {
                 isInApplication = false;
@@ -127,6 +130,7 @@ final class Cluster implements AutoCloseable {
         server.stop();
         drive.powerCycle(process);
         executor.clear();
+        transport.onPowerCut();
         keepers.clear();
         server.start();
         disks.stream().filter(TestDisk::isUp).forEach(TestDisk::start);

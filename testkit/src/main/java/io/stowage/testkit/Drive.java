@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -49,6 +51,9 @@ final class Drive implements AutoCloseable {
 
     private final Set<Path> untracked = new HashSet<>();
     private final Set<Path> offline = new HashSet<>();
+
+    /** For a directory, gives the content that a power cut leaves in a file, from its flushed and its current content. */
+    private final Map<Path, BinaryOperator<byte[]>> tears = new HashMap<>();
 
     /** The current name of each open file; empty once it is deleted. */
     private final Map<FileChannel, Optional<Path>> channels = new HashMap<>();
@@ -104,6 +109,11 @@ final class Drive implements AutoCloseable {
         } else {
             offline.add(DrivePath.key(subdirectory));
         }
+    }
+
+    /** Lets a power cut keep a part of the unflushed writes to the existing files of a directory. */
+    synchronized void tearWrites(final Path subdirectory, final BinaryOperator<byte[]> tear) {
+        tears.put(DrivePath.key(subdirectory), tear);
     }
 
     /** Lets that many writes, flushes, renames and deletions succeed, and cuts the power before the next. */
@@ -177,9 +187,23 @@ final class Drive implements AutoCloseable {
     private synchronized Map<Path, byte[]> cutPower() throws IOException {
         if (image == null) {
             release();
-            image = durableFiles(directory);
+            image = tear(durableFiles(directory));
         }
         return image;
+    }
+
+    private Map<Path, byte[]> tear(final Map<Path, byte[]> durable) throws IOException {
+        // Sorted, so that a seed gives the same run in every directory.
+        for (final Path file : new TreeSet<>(beforeWrite.keySet())) {
+            final Path name = directory.relativize(file);
+            final BinaryOperator<byte[]> tear = tears.get(directory.resolve(name.getName(0)));
+            if (tear != null && !beforeRename.containsKey(file)) {
+                content(file)
+                        .ifPresent(written ->
+                                durable.computeIfPresent(name, (_, flushed) -> tear.apply(flushed, written)));
+            }
+        }
+        return durable;
     }
 
     private Map<Path, byte[]> durableFiles(final Path parent) throws IOException {
@@ -407,6 +431,18 @@ final class Drive implements AutoCloseable {
         try (Stream<Path> paths = Files.walk(parent)) {
             return paths.filter(Files::isRegularFile).toList();
         }
+    }
+
+    /** Closes the open files below a directory, as the end of their process does. */
+    synchronized void closeFilesIn(final Path subdirectory) {
+        final Path parent = DrivePath.key(subdirectory);
+        final List<FileChannel> open = channels.keySet().stream()
+                .filter(channel -> channels.getOrDefault(channel, Optional.empty())
+                        .filter(name -> name.startsWith(parent))
+                        .isPresent())
+                .toList();
+        CloseHelper.closeAll(open);
+        open.forEach(channels::remove);
     }
 
     private void closeChannels() {

@@ -76,7 +76,10 @@ final class FaultRun<S> {
             for (int i = 0; i < EXTENTS; i++) {
                 store.write(store.create());
             }
+            final DaemonFaults daemons = new DaemonFaults(this, stowage, store, random);
+            daemons.begin();
             restartAfterDeletion();
+            daemons.damageReplica();
             final DataPathFaults dataPath = new DataPathFaults(this, stowage, store, random);
             dataPath.writeAfterRebuild();
             dataPath.refreshWithZeros();

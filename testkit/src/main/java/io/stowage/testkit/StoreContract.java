@@ -2,6 +2,9 @@ package io.stowage.testkit;
 
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.SegmentReply;
+import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +16,9 @@ import org.junit.jupiter.api.TestFactory;
  * Extend this class to run your whole store under seeded faults: stopped and lost disks and racks, drains, a full
  * PERFORMANCE tier, server outages and power cuts. The run writes to the extents that are being copied, and checks every
  * byte of every current segment. It never destroys more than the extents can survive.
+ *
+ * <p>If the store uses {@link TestStowage#transport}, power cuts also tear its daemons' writes, bits are flipped in their
+ * files, and requests are repeated. The kit then also opens a daemon on a directory that belongs to no disk of the cluster.
  *
  * <p>It also makes operators' mistakes. It freezes the store, and rolls a disk back if each write raises the generation.
  * If the table has an identity and is in {@link TestStowage#directory}, it opens the store on an empty, an earlier and a
@@ -48,8 +54,24 @@ public abstract class StoreContract<S> extends ClusterContract {
     /** Reads a whole extent, as a client of the store would. */
     protected abstract byte[] read(S store, long id) throws Exception;
 
-    /** Reads a whole extent from exactly these chunks, and repairs nothing: one for replicas, and k for an erasure code. */
-    protected abstract byte[] readSegments(S store, Extent extent, List<Chunk> chunks) throws Exception;
+    /**
+     * Reads a whole extent from exactly these chunks, and repairs nothing: one for replicas, and k for an erasure code. By
+     * default, this method reads a replica from its daemon, which needs {@link TestStowage#transport}.
+     */
+    protected byte[] readSegments(final S store, final Extent extent, final List<Chunk> chunks) throws Exception {
+        final DaemonProcess.Program program = stowage().cluster().transport.program();
+        if (program == null || chunks.size() > 1) {
+            throw new UnsupportedOperationException(
+                    "override readSegments, because the store has shards or does not use stowage().transport(...)");
+        }
+        final int size = sizeOf(extent.kind());
+        final TestDisk disk = stowage().disk(chunks.getFirst().id());
+        final SegmentReply reply = disk.process().peek(program, extent.kind().tier(), extent.id(), 0, size);
+        if (reply.status() != SegmentReply.Status.OK) {
+            throw new IOException(disk + " answers " + reply.status());
+        }
+        return Arrays.copyOf(reply.data(), size);
+    }
 
     /** Deletes an extent. */
     protected abstract void delete(S store, long id) throws Exception;

@@ -5,7 +5,6 @@ import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentRequest;
-import io.stowage.client.keeper.SegmentServer;
 import io.stowage.codecs.AdminState;
 import io.stowage.codecs.DiskGoneEncoder;
 import io.stowage.codecs.Health;
@@ -25,7 +24,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A disk of a {@link TestStowage}. The kit registers it and sends its keepalives, and your code stores segments in its
@@ -39,13 +37,13 @@ public final class TestDisk {
     private final int port;
     private final Sender daemon;
     private final Path directory;
+    private final DaemonProcess process;
     private final Map<Tier, Double> fills = new EnumMap<>(Tier.class);
     private long fence = ChunkMeasurement.NO_FENCE;
     private volatile boolean isUp = true;
     private boolean isLost;
     private boolean isSilent;
     private int starts;
-    private @Nullable SegmentServer segmentServer;
 
     TestDisk(final LocalServer server, final Drive drive, final Topology.Disk layout, final String ip, final int port) {
         this.server = server;
@@ -56,6 +54,7 @@ public final class TestDisk {
         daemon =
                 new Sender(Role.CHUNK, server.register(layout, IpAddresses.parse(ip), port), 1, server.nextSessionId());
         directory = drive.directory("chunk-" + daemon.id());
+        process = new DaemonProcess(drive, directory, new ChunkIdentity(new UUID(0, 1), daemon.id(), ip, port));
     }
 
     /** Returns the chunk ID. */
@@ -102,7 +101,7 @@ public final class TestDisk {
             throw new IllegalStateException(this + " is lost; add a new disk instead");
         }
         starts++;
-        segmentServer = null;
+        process.kill();
         daemon.restart(server.nextSessionId());
         fence = ChunkMeasurement.NO_FENCE;
         isSilent = false;
@@ -149,7 +148,7 @@ public final class TestDisk {
                         if (!isUp || starts != startsBefore) {
                             throw new IOException("the daemon of " + this + " has stopped");
                         }
-                        return segmentServer(opener).serve(request);
+                        return process.serve(opener, request);
                     } catch (final IOException failure) {
                         throw new CompletionException(failure);
                     }
@@ -157,15 +156,8 @@ public final class TestDisk {
                 executor);
     }
 
-    private SegmentServer segmentServer(final TestStowage.Daemon opener) throws IOException {
-        if (segmentServer == null) {
-            // Only now, because a store with its own data path may expect nothing but its segments in the directory.
-            if (ChunkIdentity.read(directory) == null) {
-                new ChunkIdentity(new UUID(0, 1), id(), ip, port).write(directory);
-            }
-            segmentServer = opener.open(directory);
-        }
-        return segmentServer;
+    DaemonProcess process() {
+        return process;
     }
 
     Topology.Disk layout() {

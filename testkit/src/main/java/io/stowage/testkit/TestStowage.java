@@ -100,10 +100,11 @@ public final class TestStowage implements AfterEachCallback, AutoCloseable {
 
     /**
      * Returns a replacement for your network, which passes each request to the disk's daemon on the {@link #executor}. A
-     * disk's daemon is opened by its first request, and again after a restart. All transports share it.
+     * disk's daemon is opened by its first request, and again after a restart. All transports share it. A restart
+     * closes the files that it has opened through its directory.
      */
     public SegmentTransport transport(final Daemon daemon) {
-        return (chunk, request) -> disk(chunk.id()).send(request, daemon, executor());
+        return (chunk, request) -> cluster().transport.send(disk(chunk.id()), request, daemon);
     }
 
     /** Runs an action, such as {@link ExtentKeeper#poll}, 20 times a virtual second until the next power cut. */

@@ -58,9 +58,9 @@ public final class TutorialProject implements AutoCloseable {
                         "-Dmaven.repo.local.tail=" + System.getProperty("user.home") + "/.m2/repository")
                 .timeoutSeconds(3 * TIMEOUT_SECONDS);
 
-        final Path store = directory.resolve("src/main/java/SegmentFiles.java");
+        final Path store = directory.resolve("src/main/java/Store.java");
         final String correct = Files.readString(store);
-        Files.writeString(store, correct.replaceAll(".*force\\(.*", ""));
+        Files.writeString(store, correct.replaceAll(".* lastId = .*", ""));
         assertThat(build.get().arguments("test").run().out())
                 .contains("BUILD FAILURE", line("Rule "), line("Repeat with "));
 
@@ -95,17 +95,13 @@ public final class TutorialProject implements AutoCloseable {
         final List<Path> replicas = filesOnDisks(".*@.*");
         assertThat(replicas).hasSize(3);
 
-        Files.move(replicas.getFirst().getParent(), directory.resolve("lost"));
-        await("the replica is rebuilt", () -> filesOnDisks(".*@.*").size() == 3);
-        for (final Path replica : filesOnDisks(".*@.*")) {
-            await("the replica has a generation and the text", () -> {
-                final String bytes = Files.readString(replica, StandardCharsets.ISO_8859_1);
-                return !bytes.startsWith("\0".repeat(Long.BYTES)) && bytes.startsWith("hello", Long.BYTES);
-            });
-        }
-
+        Files.move(directory.resolve(directory.relativize(replicas.getFirst()).getName(0)), directory.resolve("lost"));
         final String lostChunk = replicas.getFirst().toString().replaceAll(".*@", "");
         await("the repair is saved", () -> isReplacedInTable(Integer.parseInt(lostChunk)));
+        assertThat(filesOnDisks(".*@.*"))
+                .hasSize(3)
+                .allSatisfy(replica ->
+                        assertThat(replica).content(StandardCharsets.ISO_8859_1).contains("hello"));
         first.destroyForcibly().waitFor();
         final Process second = start("store", java("Main", channel, "again"));
         await("both texts are read", () -> output("store").lines().toList().containsAll(List.of("hello", "again")));
@@ -167,8 +163,9 @@ public final class TutorialProject implements AutoCloseable {
 
     private List<Path> filesOnDisks(final String names) {
         return IntStream.rangeClosed(1, 4)
-                .mapToObj(
-                        disk -> directory.resolve("disk-" + disk).toFile().listFiles((_, name) -> name.matches(names)))
+                .mapToObj(disk -> directory.resolve("disk-" + disk))
+                .flatMap(disk -> Stream.of(disk, disk.resolve("thick")))
+                .map(parent -> parent.toFile().listFiles((_, name) -> name.matches(names)))
                 .filter(Objects::nonNull)
                 .flatMap(Stream::of)
                 .map(File::toPath)

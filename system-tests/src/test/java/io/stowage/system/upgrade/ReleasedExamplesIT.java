@@ -8,6 +8,7 @@ import io.stowage.faults.Subprocess;
 import io.stowage.system.blockstore.NbdClient;
 import io.stowage.system.cpp.CppBuild;
 import io.stowage.system.fixture.Program;
+import io.stowage.system.fixture.ReleasedProgram;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.packages.TutorialProject;
 import io.stowage.system.sdk.ExtentManagerTrial;
@@ -43,10 +44,13 @@ class ReleasedExamplesIT {
         manual = ReleasedManual.upgradedIn(scratch.resolve("manual"));
     }
 
+    /** Without the upgrade steps, which replace its storage: only its test needs that. */
     @Test
     void shouldRunTheTutorial() throws Exception {
+        final Path released = scratch.resolve("released");
+        ReleasedProgram.extract(released, "docs/coding/tutorial.md");
         final Path project = scratch.resolve("project");
-        try (TutorialProject tutorial = new TutorialProject(manual.file("docs/coding/tutorial.md"), project)) {
+        try (TutorialProject tutorial = new TutorialProject(released.resolve("docs/coding/tutorial.md"), project)) {
             ReleasedManual.compile(project.resolve("src/main"), project.resolve("target/classes"));
             copyTheSdkInto(project.resolve("target/dependency"));
 
