@@ -2,6 +2,7 @@ package io.stowage.store;
 
 import static io.stowage.store.Requests.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentRequest.Operation;
@@ -29,7 +30,7 @@ class CrashTest {
     private int checkedCuts;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 300 : 6);
+        return LongStream.rangeClosed(1, Boolean.getBoolean("tests.long") ? 300 : 12);
     }
 
     @ParameterizedTest
@@ -64,6 +65,24 @@ class CrashTest {
         assertThat(checkedCuts).isGreaterThan(300);
     }
 
+    @Test
+    void shouldNotApplyARecordThatAFailedFlushHasLeftOnlyInTheCache() throws IOException {
+        try (FileStorage storage = FileStorage.open(disk.root)) {
+            model.apply(storage, Requests.create(0, 0, 1, 0, bytes(5_000, 1)));
+        }
+        try (FileStorage storage = FileStorage.open(disk.root)) {
+            beforeEachFlush(() -> {
+                throw new InjectedError();
+            });
+            assertThatIOException().isThrownBy(() -> model.apply(storage, Requests.write(0, 2, 0, bytes(5_000, 2))));
+            beforeEachFlush(this::cutWithEveryPrefixAndSuffix);
+
+            model.adopt(storage);
+
+            cutWithEveryPrefixAndSuffix();
+        }
+    }
+
     @Tag("sized")
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
@@ -81,8 +100,9 @@ class CrashTest {
             };
             try {
                 work(FileStorage.open(disk.root), random);
-            } catch (final InjectedError _) {
+            } catch (final IOException failure) {
                 // The process ends in the middle of its start.
+                requireInjected(failure);
             }
             disk.killProcess();
             if (random.nextBoolean()) {
@@ -98,9 +118,7 @@ class CrashTest {
             try {
                 model.apply(storage, request);
             } catch (final IOException failure) {
-                assertThat(failure instanceof InjectedError || failure.getCause() instanceof InjectedError)
-                        .as("%s", failure)
-                        .isTrue();
+                requireInjected(failure);
                 if (random.nextInt(4) == 0) {
                     return;
                 }
@@ -157,6 +175,12 @@ class CrashTest {
         checkedCuts++;
         try (FileStorage storage = FileStorage.open(disk.afterPowerCut(survives).root)) {
             model.check(storage);
+        }
+    }
+
+    private static void requireInjected(final IOException failure) throws IOException {
+        if (!(failure instanceof InjectedError || failure.getCause() instanceof InjectedError)) {
+            throw failure;
         }
     }
 
