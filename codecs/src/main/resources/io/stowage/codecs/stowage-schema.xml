@@ -256,6 +256,7 @@
       <validValue name="DISKS_UNLISTED" sinceVersion="6" description="Live chunks have not answered the listing of an extent manager since its start; found: how many, expected: one of them">43</validValue>
       <validValue name="TABLE_SUSPECT" sinceVersion="6" description="The disks contradict an extent manager's table; found: for how many extents, expected: a chunk">44</validValue>
       <validValue name="TABLE_INCOMPLETE" sinceVersion="7" description="After a restart, an extent manager reported fewer segments than were counted for it; found: how many are missing, expected: on how many chunks">45</validValue>
+      <validValue name="BLOCKS_DAMAGED" sinceVersion="9" description="Within the last day, an extent manager has found damaged blocks; found: in how many replicas, expected: the chunk with the most">46</validValue>
       <validValue name="STORAGE_DAMAGED" sinceVersion="6" description="A member has found damage in its log, snapshots or their indexes. Subject: the member id">80</validValue>
     </enum>
     <enum name="ApplicationCall" encodingType="uint8" sinceVersion="5" description="A call from an extent manager to its table, its storage daemons or a listener">
@@ -1054,7 +1055,7 @@
       <field name="chunk" id="6" type="uint32" description="Chunk id"/>
       <field name="segments" id="7" type="uint32" description="How many; 0: the chunk was not listed, so what the server knows still applies"/>
     </group>
-    <group name="findings" id="8" dimensionType="groupSizeEncoding" description="SHARDS_DIFFER, REFRESH_UNPROTECTED, DISKS_UNLISTED and TABLE_SUSPECT; a kind without an entry is cleared">
+    <group name="findings" id="8" dimensionType="groupSizeEncoding" description="SHARDS_DIFFER, REFRESH_UNPROTECTED, DISKS_UNLISTED, TABLE_SUSPECT and BLOCKS_DAMAGED; a kind without an entry is cleared">
       <field name="kind" id="9" type="TroubleKind" description="Kind of problem"/>
       <field name="affected" id="10" type="uint32" description="How many extents or chunks are affected"/>
       <field name="chunk" id="11" type="uint32" description="An affected chunk; 0: none"/>

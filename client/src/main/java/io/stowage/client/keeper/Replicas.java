@@ -81,6 +81,21 @@ public final class Replicas {
     }
 
     /**
+     * Makes a range of an allocated extent read as zeros, and lets the daemons free its space if the extent is thin. It
+     * is ordered like a write, but does not count as an access.
+     *
+     * @param id the extent id.
+     * @param offset the position in the extent.
+     * @param length the number of bytes.
+     * @return a future like that of a write. If it fails, any part of the range may have been discarded.
+     * @throws IllegalArgumentException if the offset or length is negative.
+     */
+    public CompletableFuture<Void> discard(final long id, final long offset, final long length) {
+        threadCheck.run();
+        return keeper.discard(id, offset, length);
+    }
+
+    /**
      * Waits for the turn to write an erasure-coded extent, which a conversion may make a replicated one and back. The
      * application then writes the shards, marks those stale that missed the write, and records the generation.
      *

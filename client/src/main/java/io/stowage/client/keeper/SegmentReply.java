@@ -13,7 +13,7 @@ import java.util.List;
  */
 @SuppressWarnings("ArrayRecordComponent") // A copy of each read would be too costly.
 public record SegmentReply(Status status, long epoch, long generation, byte[] data, List<StoredSegment> segments) {
-    /** The outcome of a request. Only {@link #OK} has read or changed anything. */
+    /** The outcome of a request. Only {@link #OK} has changed anything. */
     public enum Status {
         /** The request was carried out. */
         OK,
@@ -22,6 +22,8 @@ public record SegmentReply(Status status, long epoch, long generation, byte[] da
         /** A newer extent manager or request has superseded this one. */
         FENCED,
         /** The range of a read includes a damaged block. */
-        DAMAGED
+        DAMAGED,
+        /** The data was read, but the range includes a block whose checksum is not trusted yet. */
+        UNVERIFIED
     }
 }

@@ -15,7 +15,7 @@ import io.stowage.codecs.Tier;
  * @param expectedGeneration the generation that the segment should have; the {@link SegmentServer} checks it.
  * @param generation the generation to store with a write or a new segment.
  * @param offset the position of the data in the segment.
- * @param length for a read, the number of bytes. For a new segment, its size if it is thick, and 0 if it is thin.
+ * @param length for a read, a check or a discard, the number of bytes. For a new segment, its size if it is thick, and 0 if it is thin.
  * @param data the bytes to write. Do not change them, because several requests share the array.
  */
 @SuppressWarnings("ArrayRecordComponent") // A copy for each replica would be too costly.
@@ -45,16 +45,20 @@ public record SegmentRequest(
         /** Deletes a segment. */
         DELETE,
         /** Makes the daemon reject all lower epochs. */
-        FENCE
+        FENCE,
+        /** Checks a range like a read, but returns no data. */
+        VERIFY,
+        /** Like a write of zeros, but it carries only their number, and frees their space in a thin segment. */
+        DISCARD
     }
 
     /**
      * Validates the range.
      *
-     * @throws IllegalArgumentException if the offset or length is negative, or a read is too long for an array.
+     * @throws IllegalArgumentException if the offset or length is negative, or the range is too long for an array.
      */
     public SegmentRequest {
-        if (offset < 0 || length < 0 || (operation == Operation.READ && length > Integer.MAX_VALUE)) {
+        if (offset < 0 || length < 0 || (operation != Operation.CREATE && length > Integer.MAX_VALUE)) {
             throw new IllegalArgumentException("a request cannot have " + length + " bytes at offset " + offset);
         }
     }

@@ -73,8 +73,8 @@ public final class SegmentServer {
         final SegmentReply reply = switch (request.operation()) {
             // A keeper has no epoch while it checks its table, and a table's rebuild has none at all.
             case LIST -> request.token().epoch() == 0 ? storage.serve(request, 0) : inspect(request);
-            case READ, FENCE -> inspect(request);
-            case WRITE, CREATE, DELETE -> change(request);
+            case READ, VERIFY, FENCE -> inspect(request);
+            case WRITE, DISCARD, CREATE, DELETE -> change(request);
         };
         // The disk may have been unmounted meanwhile.
         checkDisk();

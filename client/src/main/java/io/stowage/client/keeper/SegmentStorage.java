@@ -38,12 +38,46 @@ public interface SegmentStorage {
     byte[] read(SegmentRequest request) throws IOException;
 
     /**
+     * Checks whether a range can be trusted. Blocks that were stored before the storage had checksums cannot. The keeper
+     * compares their replicas, and writes back what most of them have.
+     *
+     * @param request like that of a read.
+     * @return false if the range includes such a block that has not been written whole since. By default, true.
+     * @throws IOException if the disk fails.
+     */
+    default boolean isVerified(final SegmentRequest request) throws IOException {
+        return true;
+    }
+
+    /**
      * Stores data and a generation in an existing segment. Store both atomically, also through a power cut.
      *
      * @param request names the segment, and has the offset, the generation and the data, which may be empty.
      * @throws IOException if the disk fails.
      */
     void write(SegmentRequest request) throws IOException;
+
+    /**
+     * Stores zeros and a generation in an existing segment, atomically. By default, it calls {@link #write}. Override it
+     * to free the space in a thin segment.
+     *
+     * @param request names the segment, and has the offset, the generation and the length, which is at most 4 MiB.
+     * @throws IOException if the disk fails.
+     */
+    default void discard(final SegmentRequest request) throws IOException {
+        write(new SegmentRequest(
+                SegmentRequest.Operation.WRITE,
+                request.manager(),
+                request.chunk(),
+                request.tier(),
+                request.extent(),
+                request.token(),
+                request.expectedGeneration(),
+                request.generation(),
+                request.offset(),
+                0,
+                new byte[(int) request.length()]));
+    }
 
     /**
      * Creates an empty segment in place of any that exists, and then does what {@link #write} does.

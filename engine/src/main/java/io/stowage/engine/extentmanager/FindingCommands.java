@@ -25,7 +25,8 @@ public final class FindingCommands {
             TroubleKind.SHARDS_DIFFER,
             TroubleKind.REFRESH_UNPROTECTED,
             TroubleKind.DISKS_UNLISTED,
-            TroubleKind.TABLE_SUSPECT);
+            TroubleKind.TABLE_SUSPECT,
+            TroubleKind.BLOCKS_DAMAGED);
 
     private final ExtentManagerTable ems;
     private final ChunkTable chunks;

@@ -18,7 +18,8 @@ public final class ExampleExtents {
             TroubleKind.SHARDS_DIFFER,
             TroubleKind.REFRESH_UNPROTECTED,
             TroubleKind.DISKS_UNLISTED,
-            TroubleKind.TABLE_SUSPECT);
+            TroubleKind.TABLE_SUSPECT,
+            TroubleKind.BLOCKS_DAMAGED);
 
     private final int[] counts;
     private final long[] extents;

@@ -310,6 +310,10 @@ public enum HealthCode {
             "Within the last minute, stale segments were overwritten in place while the others had no redundancy, because no other chunk could take them.",
             "add a node, or implement Disks.replacesAtomically in the extent manager",
             Level.WARN),
+    BLOCKS_DAMAGED(
+            "Within the last day, reads or the scrub have found damaged blocks. Each is repaired from another replica. If none has it intact, reads of it fail. The named chunk has the most.",
+            "check the named chunk's disk, and replace it if the count grows: 'stowage chunk drain CHUNK'",
+            Level.WARN),
     DISKS_UNLISTED(
             "Responsive chunks have not listed their segments since an extent manager's start, so its table has not been compared with them.",
             "check the daemon and the disk of the named chunk, and that the extent manager can reach it",

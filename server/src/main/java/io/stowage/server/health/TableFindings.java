@@ -39,6 +39,12 @@ final class TableFindings {
                 HealthCode.DISKS_UNLISTED,
                 "disk listing",
                 " unanswered");
+        add(
+                findings,
+                ofKind(faults, TroubleKind.BLOCKS_DAMAGED),
+                HealthCode.BLOCKS_DAMAGED,
+                "replica",
+                " with damaged blocks in the last day");
     }
 
     private static void add(

@@ -163,7 +163,8 @@ final class ReplicaDaemon {
                 ReplicaOracle.INVARIANT,
                 () -> served.get() + " after the epoch " + acceptedEpoch);
         acceptedEpoch = token.epoch();
-        if (!Set.of(Operation.READ, Operation.FENCE, Operation.LIST).contains(accepted.operation())) {
+        if (!Set.of(Operation.READ, Operation.VERIFY, Operation.FENCE, Operation.LIST)
+                .contains(accepted.operation())) {
             final SegmentRequest previous = lastChanges.put(new Name(accepted.extent(), accepted.tier()), accepted);
             final FencingToken last = previous == null ? null : previous.token();
             history.require(

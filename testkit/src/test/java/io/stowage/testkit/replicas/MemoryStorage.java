@@ -19,6 +19,7 @@ final class MemoryStorage implements SegmentStorage {
         byte[] data = {};
         long generation;
         final BitSet damagedBlocks = new BitSet();
+        final BitSet unverifiedBlocks = new BitSet();
 
         Stored(final int chunk) {
             this.chunk = chunk;
@@ -39,13 +40,22 @@ final class MemoryStorage implements SegmentStorage {
     @Override
     public byte[] read(final SegmentRequest request) throws IOException {
         final Stored stored = existing(request);
-        final int damaged = stored.damagedBlocks.nextSetBit((int) (request.offset() / BLOCK_BYTES));
-        if (damaged >= 0 && (long) damaged * BLOCK_BYTES < request.offset() + request.length()) {
-            throw new DamagedRangeException("block " + damaged + " has a wrong checksum");
+        if (includesAny(request, stored.damagedBlocks)) {
+            throw new DamagedRangeException("a block has a wrong checksum");
         }
         final byte[] data = stored.data;
         return Arrays.copyOfRange(data, (int) Math.min(data.length, request.offset()), (int)
                 Math.min(data.length, request.offset() + request.length()));
+    }
+
+    @Override
+    public boolean isVerified(final SegmentRequest request) throws IOException {
+        return !includesAny(request, existing(request).unverifiedBlocks);
+    }
+
+    private static boolean includesAny(final SegmentRequest request, final BitSet blocks) {
+        final int block = blocks.nextSetBit((int) (request.offset() / BLOCK_BYTES));
+        return block >= 0 && (long) block * BLOCK_BYTES < request.offset() + request.length();
     }
 
     @Override
@@ -55,7 +65,9 @@ final class MemoryStorage implements SegmentStorage {
         stored.data = Arrays.copyOf(stored.data, Math.max(stored.data.length, offset + request.data().length));
         System.arraycopy(request.data(), 0, stored.data, offset, request.data().length);
         final int first = Math.ceilDiv(offset, BLOCK_BYTES);
-        stored.damagedBlocks.clear(first, Math.max(first, (offset + request.data().length) / BLOCK_BYTES));
+        final int end = Math.max(first, (offset + request.data().length) / BLOCK_BYTES);
+        stored.damagedBlocks.clear(first, end);
+        stored.unverifiedBlocks.clear(first, end);
         if (tearsWrites) {
             throw new IOException("injected write error");
         }

@@ -102,6 +102,88 @@ class ReplicaDamageTest extends ReplicaFixture {
         assertReplicas(id, TEXT);
     }
 
+    private long writtenWithoutChecksums() {
+        final long id = written(TEXT);
+        chunks(id).forEach(chunk -> segment(id, chunk).unverifiedBlocks.set(0, SIZE / BLOCK_BYTES));
+        return id;
+    }
+
+    private void corruptUnnoticed(final long id, final int replica, final int block) {
+        segment(id, chunks(id).get(replica)).data[block * BLOCK_BYTES] ^= (byte) (1 << replica);
+    }
+
+    private boolean isVerified(final long id) {
+        return chunks(id).stream()
+                .allMatch(chunk -> segment(id, chunk).unverifiedBlocks.isEmpty());
+    }
+
+    @Test
+    void shouldLetTheMajorityDecideEachBlockWithoutATrustedChecksum() {
+        final long id = writtenWithoutChecksums();
+        IntStream.range(0, 3).forEach(replica -> corruptUnnoticed(id, replica, 2 * replica));
+
+        assertThat(read(id, 0, SIZE)).isEqualTo(TEXT);
+
+        assertThat(isVerified(id)).isTrue();
+        assertReplicas(id, TEXT);
+    }
+
+    @Test
+    void shouldFailABlockOnWhichNoTwoReplicasAgree() {
+        final long id = writtenWithoutChecksums();
+        corruptUnnoticed(id, 0, 1);
+        corruptUnnoticed(id, 1, 1);
+
+        assertThat(failureOf(replicas.read(id, BLOCK_BYTES, 1)))
+                .isInstanceOf(DamagedRangeException.class)
+                .hasMessageContaining("as the others have them");
+        assertThat(read(id, 0, 1)).isEqualTo("a");
+    }
+
+    @Test
+    void shouldNotTrustTheOnlyReplicaWithinReach() {
+        final long id = writtenWithoutChecksums();
+        final int reachable = chunks(id).getFirst();
+        network.refuses = request -> request.chunk() != reachable && request.operation() == Operation.READ;
+
+        assertThat(read(id, 0, 1)).isEqualTo("a");
+
+        assertThat(segment(id, reachable).unverifiedBlocks.get(0)).isTrue();
+    }
+
+    @Test
+    void shouldHealAndReportWhatNobodyReads() {
+        final long damaged = written(TEXT);
+        final long old = writtenWithoutChecksums();
+        final int failing = chunks(damaged).getLast();
+        damage(damaged, 2, 15);
+
+        advance(70);
+
+        assertThat(isIntact(damaged)).isTrue();
+        assertThat(isVerified(old)).isTrue();
+        assertReplicas(damaged, TEXT);
+        assertThat(stowage.errors())
+                .singleElement()
+                .matches(error -> error.toString().contains("chunk " + failing + " has a damaged block"));
+    }
+
+    @Test
+    void shouldScrubEachReplicaOnceAndCarryNoData() {
+        final long id = written(TEXT);
+        network.holds = request -> request.operation() == Operation.VERIFY;
+
+        advance(62);
+
+        assertThat(network.held).map(held -> held.request().chunk()).containsExactlyInAnyOrderElementsOf(chunks(id));
+        assertThat(List.copyOf(network.held))
+                .allSatisfy(held ->
+                        assertThat(stowage.await(network.deliver(held)).data()).isEmpty());
+        network.held.clear();
+        advance(120);
+        assertThat(network.held).isEmpty();
+    }
+
     @Test
     void shouldNotUndoAWriteWithALateRepair() {
         final long id = written(TEXT);

@@ -11,6 +11,7 @@ import io.stowage.client.keeper.internal.cluster.ChunkMap;
 import io.stowage.client.keeper.internal.listing.Listings;
 import io.stowage.client.keeper.internal.listing.SegmentGenerations;
 import io.stowage.client.keeper.internal.repair.Repairs;
+import io.stowage.client.keeper.internal.replicas.DamageLog;
 import io.stowage.client.keeper.internal.safety.EvidenceCollector;
 import io.stowage.client.keeper.internal.table.ExtentAccounting;
 import io.stowage.client.keeper.internal.tiering.ConversionRetries;
@@ -47,7 +48,7 @@ final class Findings {
     private final CallDispatcher calls;
     private final ConversionRetries retries;
     private final PolicyObstacles obstacles;
-
+    private final DamageLog damage;
     private final Repairs repairs;
 
     private @Nullable Long reportedAtNs;
@@ -68,6 +69,7 @@ final class Findings {
             final CallDispatcher calls,
             final ConversionRetries retries,
             final PolicyObstacles obstacles,
+            final DamageLog damage,
             final Repairs repairs) {
         this.accounting = accounting;
         this.chunks = chunks;
@@ -79,7 +81,7 @@ final class Findings {
         this.calls = calls;
         this.retries = retries;
         this.obstacles = obstacles;
-
+        this.damage = damage;
         this.repairs = repairs;
     }
 
@@ -130,6 +132,11 @@ final class Findings {
                         counted(TroubleKind.SHARDS_DIFFER, generations.conflicts()),
                         counted(TroubleKind.REFRESH_UNPROTECTED, repairs.unprotected()),
                         counted(TroubleKind.TABLE_SUSPECT, doubts.contradicted()),
+                        new Finding(
+                                TroubleKind.BLOCKS_DAMAGED,
+                                damage.count(),
+                                damage.worstChunk(),
+                                damage.extents().limit(EXAMPLES).toList()),
                         new Finding(
                                 TroubleKind.DISKS_UNLISTED,
                                 silent.size(),

@@ -56,10 +56,12 @@ import io.stowage.client.keeper.internal.repair.RepairScan;
 import io.stowage.client.keeper.internal.repair.Repairs;
 import io.stowage.client.keeper.internal.repair.RetryPause;
 import io.stowage.client.keeper.internal.repair.RunningCopies;
+import io.stowage.client.keeper.internal.replicas.DamageLog;
 import io.stowage.client.keeper.internal.replicas.ReadOrder;
 import io.stowage.client.keeper.internal.replicas.ReplicaAccess;
 import io.stowage.client.keeper.internal.replicas.ReplicaLink;
 import io.stowage.client.keeper.internal.replicas.ReplicaRequests;
+import io.stowage.client.keeper.internal.replicas.Scrub;
 import io.stowage.client.keeper.internal.safety.EvidenceCollector;
 import io.stowage.client.keeper.internal.safety.GuardedDisks;
 import io.stowage.client.keeper.internal.safety.GuardedTable;
@@ -351,6 +353,7 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
         policyScan = new PolicyScan(accounting, table, chunks, settings, obstacles, tiering, attachments);
 
         // Reads and writes
+        final DamageLog damage = new DamageLog();
         if (link == null) {
             replicas = null;
         } else {
@@ -367,8 +370,9 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
                     listings,
                     evidence,
                     calls,
+                    damage,
                     (id, chunk) -> markStaleAsync(id, chunk, polledAtNs));
-            replicas = new ReplicaRequests(link, access);
+            replicas = new ReplicaRequests(link, access, new Scrub(access, accounting));
             siblings.setDataPath(replicas::overrulesHighest);
         }
 
@@ -383,6 +387,7 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
                 calls,
                 retries,
                 obstacles,
+                damage,
                 repairs);
 
         // A component reaches a later one only through these listeners.
@@ -648,6 +653,10 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
     public CompletableFuture<Void> write(final long id, final long offset, final byte[] data) {
         touch(id, polledAtNs);
         return Objects.requireNonNull(replicas).write(id, offset, data);
+    }
+
+    public CompletableFuture<Void> discard(final long id, final long offset, final long length) {
+        return Objects.requireNonNull(replicas).discard(id, offset, length);
     }
 
     public CompletableFuture<ShardWrite> beginShardWrite(final long id, final long offset, final long length) {

@@ -189,9 +189,11 @@ class DiagnosisTest {
                 new TroubleRow(TroubleKind.SHARDS_DIFFER, 7, Reason.NONE, 0, 4, "", 0, "8, 9"),
                 new TroubleRow(TroubleKind.REFRESH_UNPROTECTED, 7, Reason.NONE, 0, 1, "", 0, ""),
                 new TroubleRow(TroubleKind.DISKS_UNLISTED, 7, Reason.NONE, 3, 2, "", 0, ""),
+                new TroubleRow(TroubleKind.BLOCKS_DAMAGED, 7, Reason.NONE, 6, 12, "", 0, "4"),
                 new TroubleRow(TroubleKind.SBE_UNKNOWN, 7, Reason.SBE_UNKNOWN, 0, 1, "", 0, ""));
 
         assertThat(HealthText.of(inputs.diagnosis(), 5, false))
+                .contains("WARN BLOCKS_DAMAGED: 12 replicas", "affecting chunk 6; for example extent 4")
                 .contains("on chunk 2; for example extent 5")
                 .contains("ERROR SHARDS_DIFFER", "4 extents; for example extents 8, 9")
                 .contains("WARN REFRESH_UNPROTECTED: 1 extent", "WARN DISKS_UNLISTED: 2", "affecting chunk 3");

@@ -46,7 +46,7 @@ public final class CheckedStorage {
                 final SegmentStorage storage = tiers.get(request.tier());
                 yield new SegmentReply(Status.OK, epoch, 0, NO_DATA, storage == null ? List.of() : storage.list());
             }
-            case READ, WRITE, CREATE, DELETE -> access(request, epoch);
+            case READ, VERIFY, WRITE, DISCARD, CREATE, DELETE -> access(request, epoch);
         };
     }
 
@@ -56,7 +56,7 @@ public final class CheckedStorage {
             throw new IOException("chunk " + request.chunk() + " has no storage for the tier " + request.tier());
         }
         final ReadWriteLock stripe = locks[Hashing.hash(request.extent(), STRIPES - 1)];
-        final boolean isRead = request.operation() == Operation.READ;
+        final boolean isRead = request.operation() == Operation.READ || request.operation() == Operation.VERIFY;
         final Lock lock = isRead ? stripe.readLock() : stripe.writeLock();
         lock.lock();
         try {
@@ -74,9 +74,14 @@ public final class CheckedStorage {
             return reply(Status.OTHER_GENERATION, epoch, stored);
         }
         // At generation 0, the segment is missing or holds the remains of a failed write or copy.
+        if (stored == 0 || request.length() == 0) {
+            return reply(Status.OK, epoch, stored);
+        }
         try {
-            final byte[] data = stored == 0 || request.length() == 0 ? NO_DATA : storage.read(request);
-            return new SegmentReply(Status.OK, epoch, stored, data, List.of());
+            final byte[] data = storage.read(request);
+            final Status status = storage.isVerified(request) ? Status.OK : Status.UNVERIFIED;
+            return new SegmentReply(
+                    status, epoch, stored, request.operation() == Operation.READ ? data : NO_DATA, List.of());
         } catch (final DamagedRangeException damaged) {
             return reply(Status.DAMAGED, epoch, stored);
         }
@@ -98,6 +103,8 @@ public final class CheckedStorage {
         }
         if (isCreation) {
             storage.create(request);
+        } else if (request.operation() == Operation.DISCARD) {
+            storage.discard(request);
         } else {
             storage.write(request);
         }

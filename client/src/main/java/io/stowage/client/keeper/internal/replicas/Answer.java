@@ -23,6 +23,8 @@ record Answer(int chunk, CompletableFuture<SegmentReply> future) {
         AHEAD,
         /** The segment has that generation, but the range of the read is damaged. */
         DAMAGED,
+        /** The segment has that generation, but the data that was read has no trusted checksum. */
+        UNVERIFIED,
         /** The request was superseded, which says nothing about the segment. */
         FENCED,
         /** There is no reply. The request may have taken effect, or may still do so. */
@@ -49,14 +51,19 @@ record Answer(int chunk, CompletableFuture<SegmentReply> future) {
         if (reply.status() == Status.OK && reply.generation() == result) {
             return Outcome.MATCH;
         }
-        if (reply.status() == Status.DAMAGED && reply.generation() == result) {
-            return Outcome.DAMAGED;
+        if (needsRepair(reply) && reply.generation() == result) {
+            return reply.status() == Status.DAMAGED ? Outcome.DAMAGED : Outcome.UNVERIFIED;
         }
         if (reply.generation() == base) {
             // No SegmentServer replies like this.
             return Outcome.FAILED;
         }
         return reply.generation() < base ? Outcome.BEHIND : Outcome.AHEAD;
+    }
+
+    /** Returns whether the range of a read must go through a {@link RangeRepair} before it is used. */
+    static boolean needsRepair(final SegmentReply reply) {
+        return reply.status() == Status.DAMAGED || reply.status() == Status.UNVERIFIED;
     }
 
     String describe() {
@@ -79,6 +86,7 @@ record Answer(int chunk, CompletableFuture<SegmentReply> future) {
         return switch (reply.status()) {
             case FENCED -> "chunk " + chunk + " has seen a newer request, of epoch " + reply.epoch();
             case DAMAGED -> "the segment on chunk " + chunk + " has a damaged block";
+            case UNVERIFIED -> "the segment on chunk " + chunk + " has a block without a trusted checksum";
             case OK, OTHER_GENERATION -> "the segment on chunk " + chunk + " has generation " + reply.generation();
         };
     }

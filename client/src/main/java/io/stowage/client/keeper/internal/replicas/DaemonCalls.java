@@ -39,6 +39,7 @@ final class DaemonCalls {
 
     private record Call(
             int chunk,
+            Operation operation,
             long sentAtNs,
             long extraNs,
             CompletableFuture<SegmentReply> sent,
@@ -73,7 +74,13 @@ final class DaemonCalls {
         return timeNs != null && runningNs - timeNs < AVOIDED_NS;
     }
 
+    boolean hasPendingCall(final int chunk) {
+        return pending.stream().anyMatch(call -> call.chunk == chunk && !call.result.isDone());
+    }
+
+    /** Sends a {@link Operation#READ} or {@link Operation#VERIFY}. */
     CompletableFuture<SegmentReply> read(
+            final Operation operation,
             final Chunk chunk,
             final Tier tier,
             final long extent,
@@ -84,7 +91,7 @@ final class DaemonCalls {
         return send(
                 chunk,
                 new SegmentRequest(
-                        Operation.READ,
+                        operation,
                         manager,
                         chunk.id(),
                         tier,
@@ -97,7 +104,7 @@ final class DaemonCalls {
                         NO_DATA));
     }
 
-    /** Sends a {@link Operation#WRITE} or {@link Operation#CREATE}. */
+    /** Sends a {@link Operation#WRITE}, {@link Operation#DISCARD} or {@link Operation#CREATE}. */
     CompletableFuture<SegmentReply> change(
             final Operation operation,
             final Chunk chunk,
@@ -117,8 +124,12 @@ final class DaemonCalls {
                         change.base(),
                         change.generation(),
                         change.offset(),
-                        operation == Operation.CREATE && isThick(kind) ? kind.segmentBytes() : 0,
+                        operation == Operation.CREATE ? preallocated(kind) : change.discarded(),
                         change.data()));
+    }
+
+    private static long preallocated(final ExtentKind kind) {
+        return isThick(kind) ? kind.segmentBytes() : 0;
     }
 
     static boolean isThick(final ExtentKind kind) {
@@ -159,7 +170,7 @@ final class DaemonCalls {
                 ? LISTING_NS
                 : TimeUnit.SECONDS.toNanos(
                         Math.max(request.length(), request.data().length) / SLOWEST_BYTES_PER_SECOND);
-        pending.add(new Call(chunk.id(), runningNs, extraNs, sent, result));
+        pending.add(new Call(chunk.id(), request.operation(), runningNs, extraNs, sent, result));
         return result;
     }
 
@@ -192,7 +203,7 @@ final class DaemonCalls {
         final List<Call> overdue = new ArrayList<>(0);
         pending.removeIf(call -> hasEnded(call) || (isOverdue(call) && overdue.add(call)));
         for (final Call call : overdue) {
-            failedAtNs.put(call.chunk, Long.valueOf(runningNs));
+            onFailed(call);
             final long waitedMs = TimeUnit.NANOSECONDS.toMillis(runningNs - call.sentAtNs);
             abandon(call, new IOException("chunk " + call.chunk + " has not replied for " + waitedMs + " ms"));
             work++;
@@ -213,11 +224,18 @@ final class DaemonCalls {
             return false;
         }
         if (call.result.isCompletedExceptionally()) {
-            failedAtNs.put(call.chunk, Long.valueOf(runningNs));
+            onFailed(call);
         } else {
             failedAtNs.remove(call.chunk);
         }
         return true;
+    }
+
+    /** A scrub's failure does not count: it may be slow by design, or meet a daemon that does not know the request. */
+    private void onFailed(final Call call) {
+        if (call.operation != Operation.VERIFY) {
+            failedAtNs.put(call.chunk, Long.valueOf(runningNs));
+        }
     }
 
     private boolean isOverdue(final Call call) {

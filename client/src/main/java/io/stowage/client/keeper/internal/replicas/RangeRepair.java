@@ -6,6 +6,7 @@ import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.internal.replicas.Answer.Outcome;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -13,11 +14,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Heals a range that is damaged on some replicas, in one attempt. A piece that one replica has intact is written to those
  * that report damage. A piece that none has intact is halved, down to single blocks.
+ *
+ * <p>Blocks without a trusted checksum are decided by the majority of the replicas, and written back to all.
  *
  * <p>The repair keeps the generation, and a daemon applies it only to that generation. So it can never undo a write.
  */
@@ -103,28 +107,58 @@ final class RangeRepair {
     }
 
     private boolean onRead(final Piece piece) {
-        final List<Answer> intact = answersWith(Outcome.MATCH);
         final List<Answer> damaged = answersWith(Outcome.DAMAGED);
-        if (!intact.isEmpty()) {
-            final byte[] bytes = Arrays.copyOf(intact.getFirst().reply().data(), piece.length);
-            keep(piece, bytes);
-            answers = damaged.stream()
-                    .map(answer -> access.rewrite(answer, extent(), piece.offset, bytes))
-                    .toList();
-            state = State.WRITING;
-            return true;
+        final List<Answer> unverified = answersWith(Outcome.UNVERIFIED);
+        final List<Answer> doubtful =
+                Stream.concat(damaged.stream(), unverified.stream()).toList();
+        final List<Answer> intact = answersWith(Outcome.MATCH);
+        final List<Answer> good = intact.isEmpty() ? majorityOf(unverified, piece) : intact;
+        final boolean isConfirmed = !intact.isEmpty() || good.size() > 1;
+        if (!isConfirmed && doubtful.size() > 1 && piece.length > BLOCK_BYTES) {
+            final int half = Math.ceilDiv(piece.length, BLOCK_BYTES) / 2 * BLOCK_BYTES;
+            pieces.addFirst(new Piece(piece.offset + half, piece.length - half));
+            pieces.addFirst(new Piece(piece.offset, half));
+            return readNext();
         }
-        if (damaged.size() < 2 || piece.length <= BLOCK_BYTES) {
-            final String reason = "no replica has the " + piece.length + " bytes at offset " + piece.offset
-                    + " intact: " + answers.stream().map(Answer::describe).collect(Collectors.joining("; "));
-            return damaged.size() == extent().currentChunks().size()
-                    ? result.completeExceptionally(new DamagedRangeException(reason))
-                    : fail(reason);
+        final boolean haveAllAnswered =
+                doubtful.size() == extent().currentChunks().size();
+        damaged.forEach(answer -> access.onDamaged(extent(), answer.chunk(), piece.offset));
+        if (good.isEmpty()) {
+            return failAt(piece, haveAllAnswered, unverified.isEmpty() ? "intact" : "as the others have them");
         }
-        final int half = Math.ceilDiv(piece.length, BLOCK_BYTES) / 2 * BLOCK_BYTES;
-        pieces.addFirst(new Piece(piece.offset + half, piece.length - half));
-        pieces.addFirst(new Piece(piece.offset, half));
-        return readNext();
+        final byte[] bytes = bytesOf(good.getFirst(), piece);
+        keep(piece, bytes);
+        unverified.stream()
+                .filter(answer -> !Arrays.equals(bytesOf(answer, piece), bytes))
+                .forEach(answer -> access.onDamaged(extent(), answer.chunk(), piece.offset));
+        // The only copy within reach is served, but it must not become trusted while others may contradict it.
+        final List<Answer> targets = isConfirmed || haveAllAnswered ? doubtful : List.of();
+        answers = targets.stream()
+                .map(answer -> access.rewrite(answer.chunk(), extent(), piece.offset, bytes))
+                .toList();
+        state = State.WRITING;
+        return true;
+    }
+
+    /** Returns the answers that have the same bytes, if they are more than half. */
+    private static List<Answer> majorityOf(final List<Answer> votes, final Piece piece) {
+        return votes.stream()
+                .collect(Collectors.groupingBy(answer -> ByteBuffer.wrap(bytesOf(answer, piece))))
+                .values()
+                .stream()
+                .filter(equal -> 2 * equal.size() > votes.size())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private static byte[] bytesOf(final Answer answer, final Piece piece) {
+        return Arrays.copyOf(answer.reply().data(), piece.length);
+    }
+
+    private boolean failAt(final Piece piece, final boolean isFinal, final String lacking) {
+        final String reason = "no replica has the " + piece.length + " bytes at offset " + piece.offset + " " + lacking
+                + ": " + answers.stream().map(Answer::describe).collect(Collectors.joining("; "));
+        return isFinal ? result.completeExceptionally(new DamagedRangeException(reason)) : fail(reason);
     }
 
     private void keep(final Piece piece, final byte[] bytes) {

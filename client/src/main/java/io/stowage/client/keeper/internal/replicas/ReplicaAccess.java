@@ -17,6 +17,7 @@ import io.stowage.client.keeper.internal.trust.Fencing;
 import io.stowage.client.keeper.internal.trust.TableProof;
 import io.stowage.client.keeper.internal.writes.WriteGate;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -40,6 +41,7 @@ public final class ReplicaAccess {
 
     final RangeRepairs rangeRepairs = new RangeRepairs(this);
     final ReadLease readLease;
+    final DamageLog damage;
 
     private final ReadFailures readFailures = new ReadFailures();
     private final ReplicaLink link;
@@ -67,6 +69,7 @@ public final class ReplicaAccess {
             final Listings listings,
             final EvidenceCollector evidence,
             final CallDispatcher errors,
+            final DamageLog damage,
             final StaleMarks marks) {
         ReplicaLink.requireFencing(fencing.isUsed());
         this.link = link;
@@ -80,6 +83,7 @@ public final class ReplicaAccess {
         this.listings = listings;
         this.evidence = evidence;
         this.errors = errors;
+        this.damage = damage;
         this.marks = marks;
         readLease = new ReadLease(link.calls, chunks, lease, fencing, listings);
     }
@@ -196,12 +200,17 @@ public final class ReplicaAccess {
                 .toList();
     }
 
-    /** Writes the intact bytes to a replica that has reported damage, without changing its generation. */
-    Answer rewrite(final Answer damaged, final Extent extent, final long offset, final byte[] intact) {
-        report("read a replica of extent " + extent.id() + " at offset " + offset, damaged);
+    void onDamaged(final Extent extent, final int chunk, final long offset) {
+        damage.add(extent.id(), chunk, runningNs());
+        errors.reportThrottled(
+                "read a replica of extent " + extent.id() + " at offset " + offset,
+                new IOException("the segment on chunk " + chunk + " has a damaged block"));
+    }
+
+    /** Writes the intact bytes to a replica, without changing its generation. */
+    Answer rewrite(final int chunk, final Extent extent, final long offset, final byte[] intact) {
         final long generation = extent.generation();
-        return write(
-                damaged.chunk(), extent, fencing.next(), new SegmentChange(generation, generation, offset, intact));
+        return write(chunk, extent, fencing.next(), new SegmentChange(generation, generation, offset, intact));
     }
 
     // The table
@@ -252,16 +261,49 @@ public final class ReplicaAccess {
 
     // The daemons
 
+    Collection<Chunk> chunks() {
+        return chunks.all();
+    }
+
+    boolean isKnown(final int chunk) {
+        return chunks.get(chunk) != null;
+    }
+
+    boolean isResponsive(final int chunk) {
+        return chunks.isAlive(chunk) && !link.calls.hasFailedRecently(chunk);
+    }
+
+    boolean isBusy(final int chunk) {
+        return link.calls.hasPendingCall(chunk);
+    }
+
     Answer read(final int chunk, final Extent extent, final long offset, final int length) {
+        return inspect(Operation.READ, chunk, extent, offset, length);
+    }
+
+    Answer verify(final int chunk, final Extent extent, final long offset, final int length) {
+        return inspect(Operation.VERIFY, chunk, extent, offset, length);
+    }
+
+    private Answer inspect(
+            final Operation operation, final int chunk, final Extent extent, final long offset, final int length) {
         final FencingToken token = new FencingToken(fencing.epoch(), 0);
         return ask(
                 chunk,
                 disk -> link.calls.read(
-                        disk, extent.kind().tier(), extent.id(), token, extent.generation(), offset, length));
+                        operation,
+                        disk,
+                        extent.kind().tier(),
+                        extent.id(),
+                        token,
+                        extent.generation(),
+                        offset,
+                        length));
     }
 
     Answer write(final int chunk, final Extent extent, final FencingToken token, final SegmentChange change) {
-        final Operation operation = change.base() == 0 ? Operation.CREATE : Operation.WRITE;
+        final Operation update = change.discarded() == 0 ? Operation.WRITE : Operation.DISCARD;
+        final Operation operation = change.base() == 0 ? Operation.CREATE : update;
         return ask(chunk, disk -> link.calls.change(operation, disk, extent.kind(), extent.id(), token, change));
     }
 

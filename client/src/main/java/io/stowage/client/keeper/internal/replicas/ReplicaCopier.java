@@ -33,14 +33,15 @@ final class ReplicaCopier implements BlockCopier {
     private final Long2LongHashMap writtenBytes = new Long2LongHashMap(0);
 
     ReplicaCopier(
-            final ReplicaLink link,
+            final ReplicaAccess access,
+            final DaemonCalls calls,
             final Extent extent,
             final Chunk source,
             final ExtentKind target,
             final List<Chunk> destinations,
             final FencingToken token) {
-        access = link.access();
-        calls = link.calls;
+        this.access = access;
+        this.calls = calls;
         this.extent = extent;
         this.source = source;
         this.target = target;
@@ -55,13 +56,21 @@ final class ReplicaCopier implements BlockCopier {
 
     @Override
     public CompletableFuture<Long> copyBlock(final long offset, final int length) {
-        return calls.read(source, extent.kind().tier(), extent.id(), token, extent.generation(), offset, length)
+        return calls.read(
+                        Operation.READ,
+                        source,
+                        extent.kind().tier(),
+                        extent.id(),
+                        token,
+                        extent.generation(),
+                        offset,
+                        length)
                 .thenComposeAsync(reply -> intact(reply, offset, length), calls.inPoll())
                 .thenCompose(block -> write(offset, length, block.data()).thenApply(_ -> block.generation()));
     }
 
     private CompletableFuture<Intact> intact(final SegmentReply reply, final long offset, final int length) {
-        return reply.status() == Status.DAMAGED
+        return Answer.needsRepair(reply)
                 ? access.repairRange(extent.id(), offset, length)
                 : CompletableFuture.completedFuture(new Intact(
                         reply.generation(), Answer.requireOk(source, reply).data()));

@@ -38,8 +38,7 @@ final class ReplicaDisks implements TieredDisks {
         final Chunk source = copy.sources().getFirst();
         final List<Chunk> destinations = List.of(copy.destination());
         return copy.inBlocks(
-                blockBytes(extent.kind()),
-                new ReplicaCopier(link, extent, source, extent.kind(), destinations, copy.token()));
+                blockBytes(extent.kind()), link.newCopier(extent, source, extent.kind(), destinations, copy.token()));
     }
 
     @Override
@@ -55,7 +54,7 @@ final class ReplicaDisks implements TieredDisks {
         final Chunk source = conversion.sources().getFirst();
         return conversion.inBlocks(
                 blockBytes(target),
-                new ReplicaCopier(link, extent, source, target, conversion.destinations(), conversion.token()));
+                link.newCopier(extent, source, target, conversion.destinations(), conversion.token()));
     }
 
     /** Returns a power of two, so that the blocks are aligned for direct I/O. */

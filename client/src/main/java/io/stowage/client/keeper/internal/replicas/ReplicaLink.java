@@ -1,7 +1,13 @@
 package io.stowage.client.keeper.internal.replicas;
 
 import io.stowage.client.StowageException;
+import io.stowage.client.keeper.BlockCopier;
+import io.stowage.client.keeper.Chunk;
+import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.TieredDisks;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +40,13 @@ public final class ReplicaLink {
         access = keeper;
     }
 
-    ReplicaAccess access() {
-        return Objects.requireNonNull(access);
+    BlockCopier newCopier(
+            final Extent extent,
+            final Chunk source,
+            final ExtentKind target,
+            final List<Chunk> destinations,
+            final FencingToken token) {
+        return new ReplicaCopier(Objects.requireNonNull(access), calls, extent, source, target, destinations, token);
     }
 
     /** Returns 0 while there is no epoch. */

@@ -2,7 +2,6 @@ package io.stowage.client.keeper.internal.replicas;
 
 import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.Extent;
-import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.replicas.Answer.Outcome;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ final class ReplicaRead extends Request<byte[]> {
     private enum State {
         WAITING,
         READING,
-        /** For a repair to put the range together, because every replica that has answered is damaged in it. */
+        /** For a repair to put the range together, because every replica that has answered is damaged or unverified in it. */
         REPAIRING
     }
 
@@ -146,7 +145,7 @@ final class ReplicaRead extends Request<byte[]> {
         final Outcome outcome = given.outcome(expected, expected);
         final boolean isOwnWrite =
                 outcome == Outcome.AHEAD && lane.hasSent(given.reply().generation());
-        if (isOwnWrite && given.reply().status() == SegmentReply.Status.DAMAGED) {
+        if (isOwnWrite && Answer.needsRepair(given.reply())) {
             return onDamaged(given);
         }
         if (outcome == Outcome.MATCH || isOwnWrite) {
@@ -163,7 +162,7 @@ final class ReplicaRead extends Request<byte[]> {
             }
             case BEHIND -> access.onBehind(Objects.requireNonNull(extent), given);
             case AHEAD -> ahead.add(given.reply().generation());
-            case DAMAGED -> {
+            case DAMAGED, UNVERIFIED -> {
                 return onDamaged(given);
             }
             case FAILED -> failures.add(given);

@@ -15,16 +15,21 @@ import org.jspecify.annotations.Nullable;
 /** Admits the application's reads and writes within the queue's limit, and runs them in a {@link Lane} for each extent. */
 @SuppressWarnings("doclint:missing")
 public final class ReplicaRequests {
+    /** A storage may write the zeros of a discard, in one atomic step. */
+    private static final long MAX_DISCARD_BYTES = 4 << 20;
+
     private final ReplicaLink link;
     private final ReplicaAccess access;
+    private final Scrub scrub;
     private final Long2ObjectHashMap<Lane> lanesByExtent = new Long2ObjectHashMap<>();
     private final List<Lane> lanes = new ArrayList<>();
     private final Queue<Runnable> completions = new ArrayDeque<>();
     private long queuedBytes;
     private @Nullable StowageException stopCause;
 
-    public ReplicaRequests(final ReplicaLink link, final ReplicaAccess access) {
+    public ReplicaRequests(final ReplicaLink link, final ReplicaAccess access, final Scrub scrub) {
         this.link = link;
+        this.scrub = scrub;
         this.access = access;
         link.bind(access);
     }
@@ -37,6 +42,23 @@ public final class ReplicaRequests {
     public CompletableFuture<Void> write(final long id, final long offset, final byte[] data) {
         // A request that has timed out may still be read from its array, long after the caller has reused its own.
         return submit(new ReplicaWrite(access, id, offset, data.clone()));
+    }
+
+    @SuppressWarnings("NullAway") // A future of Void completes with null.
+    public CompletableFuture<Void> discard(final long id, final long offset, final long length) {
+        if (offset < 0 || length < 0 || offset + length < 0) {
+            throw new IllegalArgumentException("cannot discard " + length + " bytes at offset " + offset);
+        }
+        final long end = offset + length;
+        final List<CompletableFuture<Void>> pieces = new ArrayList<>();
+        long at = offset;
+        do {
+            // The pieces end at block boundaries, because only a whole block can be freed.
+            final long bytes = Math.min(end - at, MAX_DISCARD_BYTES - at % MAX_DISCARD_BYTES);
+            pieces.add(submit(ReplicaWrite.discard(access, id, at, bytes, end)));
+            at += bytes;
+        } while (at < end && !pieces.getLast().isDone());
+        return CompletableFuture.allOf(pieces.toArray(CompletableFuture<?>[]::new));
     }
 
     public CompletableFuture<ShardWrite> beginShardWrite(final long id, final long offset, final long length) {
@@ -114,6 +136,8 @@ public final class ReplicaRequests {
             access.readLease.poll(!lanes.isEmpty(), nowNs);
             // The lanes go second, so that the writes which a repair has held go on before a read asks for the next.
             work += access.rangeRepairs.poll() + (lanes.isEmpty() ? 0 : pollLanes());
+            scrub.poll();
+            access.damage.expire(access.runningNs());
         }
         return work + runCompletions();
     }

@@ -39,7 +39,12 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         RECORDING
     }
 
+    /** Empty for a discard. */
     private final byte[] data;
+
+    /** Where the range of the application's call ends. A long discard is several requests, and none may begin if it is wrong. */
+    private final long callEnd;
+
     private State state = State.WAITING;
 
     /** What has been sent to the replicas; null before that. */
@@ -55,8 +60,29 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     private @Nullable CompletableFuture<Void> recorded;
 
     ReplicaWrite(final ReplicaAccess access, final long id, final long offset, final byte[] data) {
-        super(access, id, offset, data.length);
+        this(access, id, offset, data.length, data, offset + data.length);
+    }
+
+    private ReplicaWrite(
+            final ReplicaAccess access,
+            final long id,
+            final long offset,
+            final long length,
+            final byte[] data,
+            final long callEnd) {
+        super(access, id, offset, length);
         this.data = data;
+        this.callEnd = callEnd;
+    }
+
+    static ReplicaWrite discard(
+            final ReplicaAccess access, final long id, final long offset, final long length, final long callEnd) {
+        return new ReplicaWrite(access, id, offset, length, DaemonCalls.NO_DATA, callEnd);
+    }
+
+    @Override
+    long callEnd() {
+        return callEnd;
     }
 
     @Override
@@ -66,7 +92,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
 
     @Override
     long bytes() {
-        return length;
+        return data.length;
     }
 
     @Override
@@ -156,7 +182,8 @@ final class ReplicaWrite extends Request<@Nullable Void> {
             return retry("its replicas have changed");
         }
         if (change == null) {
-            change = new SegmentChange(extent.generation(), access.nextGeneration(extent), offset, data);
+            change = new SegmentChange(
+                    extent.generation(), access.nextGeneration(extent), offset, data, length - data.length);
             lane.onSent(change.generation());
         }
         final ExtentWrite write = Objects.requireNonNull(open);
@@ -179,7 +206,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
                     access.onFenced(answer);
                     return retry(answer.describe());
                 }
-                case BEHIND, DAMAGED, FAILED -> {}
+                case BEHIND, DAMAGED, UNVERIFIED, FAILED -> {}
             }
         }
         final boolean hasQuorum = matches >= access.quorumOf(asked());

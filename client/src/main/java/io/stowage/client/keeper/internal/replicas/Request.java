@@ -62,6 +62,11 @@ abstract class Request<T extends @Nullable Object> {
     /** Releases what the request holds. It may be called in any state. */
     abstract void release();
 
+    /** Returns where the range of the application's call ends. */
+    long callEnd() {
+        return offset + length;
+    }
+
     private String verb() {
         return isWrite() ? "write" : "read";
     }
@@ -145,10 +150,9 @@ abstract class Request<T extends @Nullable Object> {
             return failure("its generation " + extent.generation() + " is too high for a further write");
         }
         final long extentBytes = extent.kind().segmentBytes() * extent.kind().needed();
-        return offset + length <= extentBytes
+        return callEnd() <= extentBytes
                 ? null
-                : new IllegalArgumentException(
-                        message("the range ends at byte " + (offset + length) + " of " + extentBytes));
+                : new IllegalArgumentException(message("the range ends at byte " + callEnd() + " of " + extentBytes));
     }
 
     final IOException failure(final String reason) {

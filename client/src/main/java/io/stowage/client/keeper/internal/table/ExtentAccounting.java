@@ -115,6 +115,11 @@ public final class ExtentAccounting {
         return byChunk.walkFromVaryingPage(chunk);
     }
 
+    /** Returns all pages of a chunk's extent ids, from one that the seed chooses. */
+    public Iterator<long[]> pagesFrom(final int chunk, final long seed) {
+        return byChunk.walkFromVaryingPage(chunk, seed);
+    }
+
     public ExtentLedger ledger() {
         return ledger;
     }

@@ -205,9 +205,13 @@ public final class ExtentsByChunk {
      * extents which cannot move do not keep the others from being tried. It may return an extent twice.
      */
     Iterator<long[]> walkFromVaryingPage(final int chunk) {
+        return walkFromVaryingPage(chunk, ++walkCount);
+    }
+
+    Iterator<long[]> walkFromVaryingPage(final int chunk, final long seed) {
         final List<Page> pages = pagesOf(chunk);
         final Walk rest = new Walk(chunk);
-        final int start = Math.floorMod(Hashing.hash(++walkCount), Math.max(1, pages.size()));
+        final int start = Math.floorMod(Hashing.hash(seed), Math.max(1, pages.size()));
         if (start == 0) {
             return rest;
         }
