@@ -1,5 +1,6 @@
 package io.stowage.testkit.replicas;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.StowageException;
@@ -96,6 +97,39 @@ class ReplicaRestartTest extends ReplicaFixture {
             assertThat(read(id, 0, 3)).isEqualTo("old");
             advance(1);
         }
+    }
+
+    @Test
+    void shouldDecideBeforeTheFirstReadIfAMajorityHasTheInterruptedWrite() {
+        final long id = written("old");
+        final int missed = chunks(id).getFirst();
+        network.holds = request -> FaultyNetwork.isWrite(request) && request.chunk() == missed;
+        final var _ = write(id, 0, "new");
+        advance(1);
+
+        restartUnlisted(List.of());
+
+        assertThat(IntStream.range(0, 3).mapToObj(_ -> read(id, 0, 3))).containsOnly("new");
+        network.heal();
+        awaitRepair(id);
+        assertReplicas(id, "new");
+    }
+
+    @Test
+    void shouldProbeOnceAndNotWaitForAHungReplica() {
+        final long id = written("old");
+        final int hung = chunks(id).getFirst();
+        restartUnlisted(List.of());
+        network.holds = request -> request.chunk() == hung && request.length() == 0;
+
+        final List<CompletableFuture<String>> reads = List.of(startRead(id, 0, 3), startRead(id, 0, 3));
+        advance(1);
+
+        assertThat(reads).allSatisfy(read -> assertThat(read).isCompletedWithValue("old"));
+        assertThat(read(id, 0, 3)).isEqualTo("old");
+        assertThat(network.sent)
+                .filteredOn(request -> request.operation() == Operation.READ && request.length() == 0)
+                .hasSize(3);
     }
 
     @Test
@@ -218,6 +252,24 @@ class ReplicaRestartTest extends ReplicaFixture {
         for (final long each : List.of(id, unallocated)) {
             assertThat(failureOf(replaced.replicas().read(each, 0, 3))).hasMessageContaining("has not been replaced");
         }
+    }
+
+    @Test
+    void shouldConfirmADeletionOnlyWhenThePredecessorCannotReadTheExtent() {
+        final long id = written("old");
+        final int own = chunks(id).getFirst();
+        advance(2);
+        final ExtentKeeper replaced = keeper;
+        network.refuses = request -> request.chunk() != own;
+        final FaultyNetwork next = newNetwork();
+        next.refuses = request -> request.chunk() == own;
+        restart(next);
+        stowage.stopServer();
+        stowage.onTick(replaced::poll);
+
+        stowage.await(keeper.deleteAsync(id));
+
+        assertThat(failureOf(replaced.replicas().read(id, 0, 3))).hasMessageContaining("has not been replaced");
     }
 
     @Test

@@ -572,8 +572,16 @@ public final class Keeper implements ManagerListener, KeeperChannel.Owner {
         final CompletableFuture<Void> deleted = new CompletableFuture<>();
         // A dependent stage would wrap the failure.
         final CompletableFuture<?> _ = requests.submit(id, Purpose.DELETION, deletion(protocol, nowNs), null)
-                .handle((ignored, failure) ->
-                        failure == null ? deleted.complete(null) : deleted.completeExceptionally(failure));
+                .whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        deleted.completeExceptionally(failure);
+                    } else if (replicas == null) {
+                        deleted.complete(null);
+                    } else {
+                        // Like a write, because a deleted extent reads as zeros.
+                        replicas.afterPredecessors(() -> deleted.complete(null));
+                    }
+                });
         return deleted;
     }
 

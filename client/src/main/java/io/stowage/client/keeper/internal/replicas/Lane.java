@@ -10,14 +10,16 @@ final class Lane {
     private static final long MIN_BYTES = 16 << 10;
 
     final long id;
+    final Recovery recovery;
 
     private final List<Request<?>> requests = new ArrayList<>(2);
     private long bytes;
     private long firstSent;
     private long lastSent;
 
-    Lane(final long id) {
+    Lane(final ReplicaAccess access, final long id) {
         this.id = id;
+        recovery = new Recovery(access, id, this::hasSent);
     }
 
     static long costOf(final Request<?> request) {

@@ -1,5 +1,6 @@
 package io.stowage.client.keeper.internal.replicas;
 
+import org.agrona.collections.LongHashSet;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentWrite;
@@ -42,6 +43,9 @@ public final class ReplicaAccess {
     final RangeRepairs rangeRepairs = new RangeRepairs(this);
     final ReadLease readLease;
     final DamageLog damage;
+
+    /** The extents whose {@link Recovery} has ended. A lane, and so its recovery, exists only while it has requests. */
+    final LongHashSet openExtents = new LongHashSet();
 
     private final ReadFailures readFailures = new ReadFailures();
     private final ReplicaLink link;
@@ -167,10 +171,12 @@ public final class ReplicaAccess {
         return fencing.next();
     }
 
-    /** Returns the generation with which an extent continues, of those that its current replicas have. */
-    long chooseGeneration(final Extent extent, final List<Long> found) {
-        found.forEach(link::onSeen);
-        return GenerationChoice.of(found, extent.segments().size(), quorumOf(extent), proof.isProven());
+    void onSeen(final long generation) {
+        link.onSeen(generation);
+    }
+
+    boolean isTableProven() {
+        return proof.isProven();
     }
 
     void report(final String action, final Answer answer) {
@@ -279,6 +285,13 @@ public final class ReplicaAccess {
 
     Answer read(final int chunk, final Extent extent, final long offset, final int length) {
         return inspect(Operation.READ, chunk, extent, offset, length);
+    }
+
+    /** Asks each current replica for its generation. */
+    List<Answer> probe(final Extent extent) {
+        return extent.currentChunks().stream()
+                .map(chunk -> read(chunk, extent, 0, 0))
+                .toList();
     }
 
     Answer verify(final int chunk, final Extent extent, final long offset, final int length) {

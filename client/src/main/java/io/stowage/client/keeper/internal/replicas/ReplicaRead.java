@@ -1,5 +1,8 @@
 package io.stowage.client.keeper.internal.replicas;
 
+import io.stowage.client.keeper.internal.replicas.Recovery.Unanswered;
+import io.stowage.client.keeper.internal.replicas.Recovery.Progress;
+import io.stowage.client.keeper.internal.replicas.Recovery.Adopting;
 import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.internal.basics.Extents;
@@ -14,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read. Each attempt asks the current replicas in turn, until one has the table's generation. The data of a replica
- * that is ahead is returned only after the table has its generation, because a later read might not find it again.
+ * A read. Once the extent's {@link Recovery} has ended, each attempt asks the current replicas in turn, until one has the
+ * table's generation. The data of a replica that is ahead is not returned, because a later read might not find it again.
  *
  * <p>The read of an unwritten extent asks a daemon too, because a successor may have written the extent.
  */
@@ -35,8 +38,8 @@ final class ReplicaRead extends Request<byte[]> {
     private Iterator<Integer> untried = Collections.emptyIterator();
     private @Nullable Answer answer;
 
-    /** The generations of the replicas that were ahead of the table in this attempt. */
-    private final List<Long> ahead = new ArrayList<>();
+    /** Whether a replica was ahead of the table in this attempt. */
+    private boolean isAnyAhead;
 
     private final List<Answer> failures = new ArrayList<>();
 
@@ -80,13 +83,13 @@ final class ReplicaRead extends Request<byte[]> {
     @Override
     boolean step(final Lane lane) {
         return switch (state) {
-            case WAITING -> begin();
+            case WAITING -> begin(lane);
             case READING -> Objects.requireNonNull(answer).isDone() && onAnswer(answer, lane);
             case REPAIRING -> Objects.requireNonNull(repair).isDone() && onRepaired(repair);
         };
     }
 
-    private boolean begin() {
+    private boolean begin(final Lane lane) {
         if (!access.isActive()) {
             return waitFor(ReplicaAccess.HELD);
         }
@@ -105,37 +108,52 @@ final class ReplicaRead extends Request<byte[]> {
         if ((now == null || now.generation() == 0) && access.isUnexplained(id)) {
             return fail(failure("it is unknown: the disks have data of it, but the table has none"));
         }
-        extent = now;
-        untried = access.readOrder(now).iterator();
-        ahead.clear();
-        failures.clear();
-        return askNext("no chunk is known");
+        return switch (now == null ? Progress.PROCEED : lane.recovery.advance(now)) {
+            case Progress.WAIT -> waitFor("a replica has not replied");
+            case Progress.PROCEED -> askFirst(now, lane);
+            case Adopting _ -> retry(Recovery.ADOPTING);
+            // Other disks can vouch for an unwritten extent.
+            case Unanswered(String reason) ->
+                Objects.requireNonNull(now).generation() == 0 ? askFirst(now, lane) : giveUpAttempt(reason);
+        };
     }
 
-    private boolean askNext(final String lastFailure) {
+    private boolean askFirst(final @Nullable Extent now, final Lane lane) {
+        extent = now;
+        untried = access.readOrder(now).iterator();
+        isAnyAhead = false;
+        failures.clear();
+        return askNext("no chunk is known", lane);
+    }
+
+    private boolean askNext(final String lastFailure, final Lane lane) {
         final Extent asked = extent;
         if (untried.hasNext()) {
             final int chunk = untried.next();
             if (asked != null && Extents.isCurrentOn(asked, chunk)) {
                 answer = access.read(chunk, asked, offset, asked.generation() == 0 ? 0 : (int) length);
-            } else if (ahead.isEmpty()) {
+            } else if (!isAnyAhead) {
                 answer = access.fence(chunk);
             } else {
-                return askNext(lastFailure);
+                return askNext(lastFailure, lane);
             }
             state = State.READING;
             waitFor("a replica has not replied");
             return true;
         }
-        if (asked != null && !ahead.isEmpty()) {
-            access.adopt(asked, access.chooseGeneration(asked, ahead));
-            return retry("the table does not have the generation of its replicas yet");
+        if (asked != null && isAnyAhead) {
+            lane.recovery.reopen(asked);
+            return retry(Recovery.ADOPTING);
         }
         if (repair != null) {
             state = State.REPAIRING;
             waitFor("its damaged blocks have not been repaired");
             return true;
         }
+        return giveUpAttempt(lastFailure);
+    }
+
+    private boolean giveUpAttempt(final String lastFailure) {
         final Extent now = access.extentToRead(id);
         return (now != null && access.isLost(now)) ? fail(failure(ReplicaAccess.LOST)) : retry(lastFailure);
     }
@@ -146,7 +164,7 @@ final class ReplicaRead extends Request<byte[]> {
         final boolean isOwnWrite =
                 outcome == Outcome.AHEAD && lane.hasSent(given.reply().generation());
         if (isOwnWrite && Answer.needsRepair(given.reply())) {
-            return onDamaged(given);
+            return onDamaged(given, lane);
         }
         if (outcome == Outcome.MATCH || isOwnWrite) {
             if (extent != null && extent.generation() != 0 && length > 0) {
@@ -161,22 +179,22 @@ final class ReplicaRead extends Request<byte[]> {
                 return retry(given.describe());
             }
             case BEHIND -> access.onBehind(Objects.requireNonNull(extent), given);
-            case AHEAD -> ahead.add(given.reply().generation());
+            case AHEAD -> isAnyAhead = true;
             case DAMAGED, UNVERIFIED -> {
-                return onDamaged(given);
+                return onDamaged(given, lane);
             }
             case FAILED -> failures.add(given);
             case MATCH -> {}
         }
-        return askNext(given.describe());
+        return askNext(given.describe(), lane);
     }
 
     /** The read waits for the repair only if no other replica has the range intact. */
-    private boolean onDamaged(final Answer given) {
+    private boolean onDamaged(final Answer given, final Lane lane) {
         if (repair == null) {
             repair = access.repairRange(id, offset, (int) length);
         }
-        return askNext(given.describe());
+        return askNext(given.describe(), lane);
     }
 
     private boolean onRepaired(final CompletableFuture<RangeRepair.Intact> result) {

@@ -24,6 +24,7 @@ public final class ReplicaRequests {
     private final Long2ObjectHashMap<Lane> lanesByExtent = new Long2ObjectHashMap<>();
     private final List<Lane> lanes = new ArrayList<>();
     private final Queue<Runnable> completions = new ArrayDeque<>();
+    private final Queue<Runnable> awaitingTakeover = new ArrayDeque<>();
     private long queuedBytes;
     private @Nullable StowageException stopCause;
 
@@ -70,7 +71,7 @@ public final class ReplicaRequests {
      * empty write then moves the majority past it, and marks them stale.
      */
     public boolean overrulesHighest(final Extent extent, final List<Long> listed) {
-        if (access.chooseGeneration(extent, listed) == Collections.max(listed)) {
+        if (Recovery.choose(access, extent, listed) == Collections.max(listed)) {
             return false;
         }
         // A write of the application does the same. If this one fails, the next check asks again.
@@ -98,6 +99,15 @@ public final class ReplicaRequests {
         }
     }
 
+    /** Runs an action once no earlier extent manager can read any more, or this keeper has stopped. */
+    public void afterPredecessors(final Runnable action) {
+        if (stopCause != null || access.readLease.admitsWrites()) {
+            action.run();
+        } else {
+            awaitingTakeover.add(action);
+        }
+    }
+
     private <T extends @Nullable Object> CompletableFuture<T> submit(final Request<T> request) {
         if (stopCause != null) {
             return CompletableFuture.failedFuture(stopCause);
@@ -111,7 +121,7 @@ public final class ReplicaRequests {
                     + " for this extent; try again later, or raise maxQueuedBytes"));
         }
         if (lane == null) {
-            lane = new Lane(request.id);
+            lane = new Lane(access, request.id);
             lanesByExtent.put(request.id, lane);
             lanes.add(lane);
         }
@@ -156,6 +166,10 @@ public final class ReplicaRequests {
     }
 
     private int runCompletions() {
+        if (!awaitingTakeover.isEmpty() && (stopCause != null || access.readLease.admitsWrites())) {
+            completions.addAll(awaitingTakeover);
+            awaitingTakeover.clear();
+        }
         int work = 0;
         for (Runnable completion; (completion = completions.poll()) != null; work++) {
             completion.run();

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * repairs can end between the attempts, and the requests of an earlier attempt are rejected.
  *
  * <p>An earlier keeper may have left a write on some replicas. A probe finds it first, and the replicas that do not
- * answer, or lose the {@link GenerationChoice}, become stale before this write is sent. The current replicas thus never hold two different unfinished writes,
- * between which a later keeper could not choose.
+ * answer, or lose in the {@link Recovery}, become stale before this write is sent. The current replicas thus never hold
+ * two different unfinished writes, between which a later keeper could not choose.
  */
 final class ReplicaWrite extends Request<@Nullable Void> {
     private enum State {
@@ -114,9 +114,9 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     boolean step(final Lane lane) {
         return switch (state) {
             case WAITING -> begin(lane);
-            case PROBING -> areAnswered() && onAnswers(asked().generation(), asked().generation(), State.EXCLUDING);
+            case PROBING -> areAnswered() && onAnswers(lane, asked().generation(), asked().generation(), State.EXCLUDING);
             case EXCLUDING -> areMarksAnswered() && (areMarked() ? send(lane) : retryMarks());
-            case SENDING -> areAnswered() && onAnswers(change().base(), change().generation(), State.MARKING);
+            case SENDING -> areAnswered() && onAnswers(lane, change().base(), change().generation(), State.MARKING);
             case MARKING -> areMarksAnswered() && (areMarked() ? record() : retryMarks());
             case RECORDING -> Objects.requireNonNull(recorded).isDone() && onRecorded(recorded);
         };
@@ -170,9 +170,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
 
     private boolean probe(final Extent extent) {
         asked = extent;
-        answers = extent.currentChunks().stream()
-                .map(chunk -> access.read(chunk, extent, 0, 0))
-                .toList();
+        answers = access.probe(extent);
         return enter(State.PROBING, "a replica has not replied");
     }
 
@@ -195,7 +193,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     }
 
     /** Judges the answers to a probe or write, and marks the replicas stale that cannot follow it. */
-    private boolean onAnswers(final long base, final long result, final State next) {
+    private boolean onAnswers(final Lane lane, final long base, final long result, final State next) {
         int matches = 0;
         final List<Long> found = new ArrayList<>();
         for (final Answer answer : answers) {
@@ -210,13 +208,10 @@ final class ReplicaWrite extends Request<@Nullable Void> {
             }
         }
         final boolean hasQuorum = matches >= access.quorumOf(asked());
-        if (!found.isEmpty() && (state == State.PROBING || !hasQuorum)) {
+        if (state == State.PROBING ? matches + found.size() > 0 : !found.isEmpty() && !hasQuorum) {
             found.addAll(Collections.nCopies(matches, asked().generation()));
-            final long chosen = access.chooseGeneration(asked(), found);
-            if (chosen > asked().generation()) {
-                release();
-                access.adopt(asked(), chosen);
-                return retry("the table does not have the generation of its replicas yet");
+            if (!lane.recovery.keepsTable(asked(), found, this::release)) {
+                return retry(Recovery.ADOPTING);
             }
         }
         final List<Answer> missed = answers.stream()
