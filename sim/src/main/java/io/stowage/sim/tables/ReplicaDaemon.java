@@ -59,9 +59,6 @@ final class ReplicaDaemon {
     /** Learns what the daemon does with a write. */
     interface Listener {
         void onStored(SegmentRequest request, Stored result);
-
-        /** The daemon has crashed after it stored the data, and before the generation. */
-        void onTorn(SegmentRequest request);
     }
 
     final Disk disk;
@@ -231,15 +228,19 @@ final class ReplicaDaemon {
         }
 
         private void store(final Stored stored, final SegmentRequest request) throws IOException {
-            stored.put((int) request.offset(), request.data());
-            if (history.nowMs < tearsUntilMs && history.oneIn(4) && history.injects("daemon crash in a write")) {
+            final boolean crashes =
+                    history.nowMs < tearsUntilMs && history.oneIn(4) && history.injects("daemon crash in a write");
+            // The contract: the storage's recovery completes a torn write, or drops it.
+            if (!crashes || history.oneIn(2)) {
+                stored.put((int) request.offset(), request.data());
+                stored.generation = request.generation();
+                listener.onStored(request, stored);
+            }
+            if (crashes) {
                 disk.stopUntil(history.nowMs + history.random.nextInt(2_000));
                 tearsUntilMs = 0;
-                listener.onTorn(request);
                 throw new IOException("the connection was reset");
             }
-            stored.generation = request.generation();
-            listener.onStored(request, stored);
             mayFail();
         }
 

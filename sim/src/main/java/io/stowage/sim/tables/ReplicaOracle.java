@@ -36,7 +36,6 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         private int replicas;
 
         private long generation;
-        private boolean wasTorn;
 
         private Write(final long stamp, final long extent, final int from, final int to) {
             this.stamp = stamp;
@@ -58,15 +57,8 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
 
         private final boolean precedesDeletion;
         private final boolean followsDeletion;
-        private final boolean isOfReplacedManager;
 
-        private Read(
-                final long stamp,
-                final long extent,
-                final int from,
-                final int to,
-                final Content content,
-                final boolean isOfReplacedManager) {
+        private Read(final long stamp, final long extent, final int from, final int to, final Content content) {
             this.stamp = stamp;
             this.extent = extent;
             this.from = from;
@@ -74,7 +66,6 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
             oldest = content.certain.clone();
             precedesDeletion = content.existence == Existence.EXISTS;
             followsDeletion = content.existence == Existence.DELETED;
-            this.isOfReplacedManager = isOfReplacedManager;
         }
     }
 
@@ -97,9 +88,6 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         /** The chunks that have lost a segment of it. */
         final Set<Integer> damaged = new HashSet<>();
 
-        /** The stamps of the writes in which a daemon has crashed, until their process is known to have finished them. */
-        final Set<Long> torn = new HashSet<>();
-
         long lastGeneration;
         Existence existence = Existence.EXISTS;
     }
@@ -108,7 +96,6 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
     private final Map<Integer, ReplicaDaemon> daemons;
     private final Map<Long, Content> contents = new HashMap<>();
     private final Map<Long, Write> writes = new HashMap<>();
-    private int runningProcess;
     private int calls;
 
     ReplicaOracle(final History history, final Map<Integer, ReplicaDaemon> daemons) {
@@ -122,10 +109,6 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
 
     private Content content(final long id) {
         return contents.computeIfAbsent(id, _ -> new Content());
-    }
-
-    void onStarted(final ReplicaManager manager) {
-        runningProcess = manager.number;
     }
 
     // Writes
@@ -197,20 +180,10 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         for (int cell = 0; cell < Cells.COUNT; cell++) {
             final long first = known[cell];
             final long second = stamps[cell];
-            final Write newer = writes.get(Math.max(first, second));
             require(
-                    first == second || (newer != null && newer.wasTorn),
+                    first == second,
                     () -> "generation " + stored.generation + " of extent " + id + " has both " + Cells.describe(first)
                             + " and " + Cells.describe(second) + " in one cell");
-        }
-    }
-
-    @Override
-    public void onTorn(final SegmentRequest request) {
-        final Write write = carriedBy(request);
-        if (write != null) {
-            write.wasTorn = true;
-            content(write.extent).torn.add(write.stamp);
         }
     }
 
@@ -246,7 +219,6 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
     /** Notes a write that every later read must see. That includes the waiting reads of its own process. */
     void onCertain(final Write write) {
         final Content content = content(write.extent);
-        content.torn.removeIf(torn -> Cells.processOf(torn) == Cells.processOf(write.stamp) && torn <= write.stamp);
         raise(content.certain, write);
         for (final Read read : content.reads) {
             if (Cells.processOf(read.stamp) == Cells.processOf(write.stamp) && read.stamp > write.stamp) {
@@ -264,8 +236,7 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
     // Reads
 
     Read onRead(final ReplicaManager manager, final long id, final int from, final int to) {
-        final Read read = new Read(
-                Cells.stamp(manager.number, ++calls), id, from, to, content(id), manager.life == Life.REPLACED);
+        final Read read = new Read(Cells.stamp(manager.number, ++calls), id, from, to, content(id));
         content(id).reads.add(read);
         return read;
     }
@@ -295,16 +266,8 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
                 () -> returned.get() + ", where it was never written");
         require(found < read.stamp, () -> returned.get() + ", which is a later call");
         require(found >= read.oldest[cell], () -> returned.get() + ", after " + Cells.describe(read.oldest[cell]));
-        if (read.followsDeletion) {
-            // A successor's deletion does not wait for the read lease.
-            require(read.isOfReplacedManager, () -> returned.get() + ", after its deletion");
-            history.count("exception: a replaced manager read a deleted extent");
-        } else if (content.torn.contains(found) && Cells.processOf(found) < runningProcess) {
-            // Both the daemon and the extent manager have ended in this write, so another replica may lack it.
-            history.count("exception: a cell of a torn write was read");
-        } else {
-            content.certain[cell] = Math.max(content.certain[cell], found);
-        }
+        require(!read.followsDeletion, () -> returned.get() + ", after its deletion");
+        content.certain[cell] = Math.max(content.certain[cell], found);
     }
 
     // Deletions and damage
@@ -394,22 +357,15 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
             final Stored stored = stored(extent, chunk);
             if (stored != null && stored.generation > 0) {
                 final Stored sibling = byGeneration.computeIfAbsent(stored.generation, _ -> stored);
-                if (!Arrays.equals(stored.data, sibling.data)) {
-                    compareCells(extent, stored, sibling);
+                for (int cell = 0; cell < Cells.COUNT; cell++) {
+                    final long first = Cells.stampAt(stored.data, cell);
+                    final long second = Cells.stampAt(sibling.data, cell);
+                    require(
+                            first == second,
+                            () -> "two replicas of generation " + stored.generation + " have " + Cells.describe(first)
+                                    + " and " + Cells.describe(second) + " in one cell of " + extent);
                 }
             }
-        }
-    }
-
-    private void compareCells(final Extent extent, final Stored one, final Stored other) {
-        for (int cell = 0; cell < Cells.COUNT; cell++) {
-            final long first = Cells.stampAt(one.data, cell);
-            final long second = Cells.stampAt(other.data, cell);
-            // A torn write is being repeated, or its manager has ended.
-            require(
-                    first == second || content(extent.id()).torn.contains(Math.max(first, second)),
-                    () -> "two replicas of generation " + one.generation + " have " + Cells.describe(first) + " and "
-                            + Cells.describe(second) + " in one cell of " + extent);
         }
     }
 }

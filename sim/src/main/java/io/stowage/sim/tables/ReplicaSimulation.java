@@ -200,7 +200,6 @@ final class ReplicaSimulation {
         table.commitListener = () -> mayCrash(started, crashOdds / 2, "crash during a commit");
         managers.add(started);
         cluster.managers.add(started);
-        oracle.onStarted(started);
     }
 
     private CompletableFuture<SegmentReply> send(final int process, final Chunk chunk, final SegmentRequest request) {
@@ -426,6 +425,10 @@ final class ReplicaSimulation {
                 && manager().table.mode != UnreliableTable.Mode.RELIABLE
                 && history.injects("table outage")) {
             manager().table.awayUntilMs = history.nowMs + history.random.nextInt(8_000);
+        } else if (choice == 12 && history.injects("server restore")) {
+            cluster.restore();
+        } else if (choice >= 90) {
+            cluster.backUp();
         }
     }
 

@@ -33,6 +33,11 @@ class ReplicaSimulationTest {
                 .contains("copy step or deletion duplicated", "block damaged", "reply DAMAGED")
                 .contains("hung disk", "I/O error", "disk destroyed", "daemon restart", "daemon crash in a write")
                 .contains("asynchronous table", "failed commit", "uncertain commit", "generations in memory")
-                .contains("crash before a request", "crash during a commit", "takeover", "manager's clock set back");
+                .contains(
+                        "server restore",
+                        "crash before a request",
+                        "crash during a commit",
+                        "takeover",
+                        "manager's clock set back");
     }
 }

@@ -70,12 +70,13 @@ class ReplicaMisuseTest extends ReplicaFixture {
         final long id = written("a");
 
         final CompletableFuture<?> duringPoll = write(id, 0, "b")
-                .thenRun(() -> CompletableFuture.supplyAsync(() -> replicas.read(id, 0, 1))
+                .thenRun(() -> CompletableFuture.supplyAsync(() -> List.of(replicas.read(id, 0, 1)))
                         .join());
 
         assertThat(failureOf(duringPoll)).hasMessageContaining("the keeper is not thread-safe");
-        assertThat(stowage.await(
-                        CompletableFuture.supplyAsync(() -> startRead(id, 0, 1)).join()))
+        assertThat(stowage.await(CompletableFuture.supplyAsync(() -> List.of(startRead(id, 0, 1)))
+                        .join()
+                        .getFirst()))
                 .as("threads may take turns")
                 .isEqualTo("b");
     }

@@ -103,7 +103,8 @@ final class Recovery {
     }
 
     private Verdict judge(final Probe sent) {
-        final List<Answer> answered = sent.answers.stream().filter(Answer::isDone).toList();
+        final List<Answer> answered =
+                sent.answers.stream().filter(Answer::isDone).toList();
         final List<Long> found = generationsOf(sent.asked, answered);
         final boolean mustWait = sent.answers.stream()
                 .anyMatch(answer -> !answer.isDone() && (found.isEmpty() || sent.awaited.contains(answer.chunk())));

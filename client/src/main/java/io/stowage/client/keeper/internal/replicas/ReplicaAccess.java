@@ -1,6 +1,5 @@
 package io.stowage.client.keeper.internal.replicas;
 
-import org.agrona.collections.LongHashSet;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentWrite;
@@ -22,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
 /** What a read or write needs from the keeper's other components and from the daemons. */

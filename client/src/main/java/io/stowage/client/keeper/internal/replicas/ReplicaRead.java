@@ -1,12 +1,12 @@
 package io.stowage.client.keeper.internal.replicas;
 
-import io.stowage.client.keeper.internal.replicas.Recovery.Unanswered;
-import io.stowage.client.keeper.internal.replicas.Recovery.Progress;
-import io.stowage.client.keeper.internal.replicas.Recovery.Adopting;
 import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.replicas.Answer.Outcome;
+import io.stowage.client.keeper.internal.replicas.Recovery.Adopting;
+import io.stowage.client.keeper.internal.replicas.Recovery.Progress;
+import io.stowage.client.keeper.internal.replicas.Recovery.Unanswered;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -114,7 +114,8 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     boolean step(final Lane lane) {
         return switch (state) {
             case WAITING -> begin(lane);
-            case PROBING -> areAnswered() && onAnswers(lane, asked().generation(), asked().generation(), State.EXCLUDING);
+            case PROBING ->
+                areAnswered() && onAnswers(lane, asked().generation(), asked().generation(), State.EXCLUDING);
             case EXCLUDING -> areMarksAnswered() && (areMarked() ? send(lane) : retryMarks());
             case SENDING -> areAnswered() && onAnswers(lane, change().base(), change().generation(), State.MARKING);
             case MARKING -> areMarksAnswered() && (areMarked() ? record() : retryMarks());
