@@ -81,7 +81,7 @@ public final class ExtentKeeper implements AutoCloseable {
                 .session(session)
                 .settings(context.settings)
                 .ledger(keeper.ledger())
-                .listener(keeper);
+                .listener(keeper.events());
         client = isBlocking
                 ? ExtentManagerClient.connect(clientContext)
                 : ExtentManagerClient.asyncConnect(clientContext);

@@ -97,7 +97,7 @@ class KeeperArchitectureTest {
         "ExtentAccounting, change,          ExtentAccounting GuardedTable",
         "ExtentAccounting, replace,         RepairCopier",
         "ExtentAccounting, convert,         ConversionCopier",
-        "ExtentAccounting, remove,          Keeper",
+        "ExtentAccounting, remove,          ApplicationChanges",
         "GuardedDisks,     copy,            DestinationCheck",
         "GuardedDisks,     convert,         DestinationCheck",
     })
@@ -128,7 +128,7 @@ class KeeperArchitectureTest {
 
     @Test
     void shouldHandOutNoComponent() {
-        final Set<JavaClass> components = KEEPER.get(Keeper.class).getConstructors().stream()
+        final Set<JavaClass> components = KEEPER.get(INTERNAL + ".KeeperParts").getConstructors().stream()
                 .flatMap(constructor -> constructor.getConstructorCallsFromSelf().stream())
                 .map(JavaAccess::getTargetOwner)
                 .filter(type -> type.getPackageName().startsWith(INTERNAL))

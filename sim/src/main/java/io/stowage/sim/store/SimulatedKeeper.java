@@ -114,7 +114,7 @@ public final class SimulatedKeeper {
         disks.forgetCalls();
         application.table = application.table.asOnDisk();
         keeper = new Keeper(wrappedTable, wrappedDisks, application.settings, errors);
-        protocol = ManagerProtocol.create(settings, keeper.ledger(), identity, keeper);
+        protocol = ManagerProtocol.create(settings, keeper.ledger(), identity, keeper.events());
         keeper.attach(protocol);
     }
 

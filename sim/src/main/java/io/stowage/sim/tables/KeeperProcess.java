@@ -48,7 +48,7 @@ abstract class KeeperProcess implements FrameSink {
                 new ExtentSettings(),
                 keeper.ledger(),
                 new CommandIdentity(Role.EXTENT_MANAGER, Cluster.EM, cluster.nextSession()).cluster(1, 2),
-                keeper);
+                keeper.events());
         keeper.attach(protocol);
     }
 

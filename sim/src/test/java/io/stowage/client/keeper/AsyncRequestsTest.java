@@ -239,7 +239,7 @@ class AsyncRequestsTest extends AsyncTableFixture {
 
         resume();
         if (isReplaced) {
-            store.keeper.onStopped(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 2, 1);
+            store.keeper.events().onStopped(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 2, 1);
             store.runFor(1_000);
         } else {
             store.keeper.close();

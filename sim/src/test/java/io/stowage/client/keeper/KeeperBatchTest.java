@@ -122,8 +122,8 @@ class KeeperBatchTest {
         store.tap = new Store.Tap() {
             @Override
             public void beforeClient(final UnsafeBuffer frame) {
-                if (store.keeper.extentWidths() != 0) {
-                    store.keeper.onStopped(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 2, 1);
+                if (store.keeper.events().extentWidths() != 0) {
+                    store.keeper.events().onStopped(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 2, 1);
                 }
             }
         };

@@ -119,7 +119,7 @@ class KeeperPollTest {
                     new ExtentSettings(),
                     store.keeper.ledger(),
                     new CommandIdentity(Role.EXTENT_MANAGER, Store.EM, 1_000).cluster(1, 2),
-                    store.keeper);
+                    store.keeper.events());
             store.keeper.attach(store.protocol);
             store.connect();
 

@@ -275,7 +275,7 @@ class RepairBacklogTest {
                 new ExtentSettings(),
                 store.keeper.ledger(),
                 new CommandIdentity(Role.EXTENT_MANAGER, Store.EM, 1_000).cluster(1, 2),
-                store.keeper);
+                store.keeper.events());
         store.keeper.attach(store.protocol);
         store.connect();
         // The first comparison of the disks with the table takes a poll for every few hundred segments.

@@ -203,7 +203,7 @@ class WriteGateTest implements BlockCopier {
 
     @Test
     void shouldAdmitNoWriteAfterAnotherKeeperTookOver() {
-        store.keeper.onStopped(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 2, 1);
+        store.keeper.events().onStopped(ResultCode.FENCED, Reason.INCARNATION_TOO_OLD, 2, 1);
         assertThatThrownBy(() -> store.keeper.tryWrite(ID, 0, 1)).hasMessageContaining("stopped permanently");
     }
 

@@ -293,7 +293,8 @@ public final class Store extends MemoryApplication implements AutoCloseable, Fra
 
     private ManagerProtocol newProtocol() {
         final CommandIdentity identity = new CommandIdentity(Role.EXTENT_MANAGER, EM, session).cluster(1, 2);
-        final ManagerProtocol started = ManagerProtocol.create(new ExtentSettings(), keeper.ledger(), identity, keeper);
+        final ManagerProtocol started =
+                ManagerProtocol.create(new ExtentSettings(), keeper.ledger(), identity, keeper.events());
         keeper.attach(started);
         return started;
     }

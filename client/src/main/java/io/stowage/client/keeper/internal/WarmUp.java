@@ -62,7 +62,7 @@ public final class WarmUp {
         segments.forEach(segment -> disk(segment.chunk()).addAll(extents.keySet()));
         keeper = new Keeper(new Table(), new MemoryDisks(), new KeeperSettings(), errors);
         protocol = ManagerProtocol.create(
-                new ExtentSettings(), keeper.ledger(), new CommandIdentity(Role.EXTENT_MANAGER, 1, 1), keeper);
+                new ExtentSettings(), keeper.ledger(), new CommandIdentity(Role.EXTENT_MANAGER, 1, 1), keeper.events());
         keeper.attach(protocol);
     }
 

@@ -1,6 +1,6 @@
 /**
  * The keeper's implementation. <b>Nothing in this package or below it is API</b>, and any release may change it. {@code
- * Keeper} assembles the packages, and {@code docs/internals/keeper.md} describes them.
+ * KeeperParts} assembles the packages, and {@code docs/internals/keeper.md} describes them.
  */
 @NullMarked
 package io.stowage.client.keeper.internal;

@@ -54,7 +54,7 @@ class KeeperSlicesTest {
         settings.maxCopies = EXTENTS;
         keeper = new Keeper(store, store, settings, _ -> {});
         protocol = ManagerProtocol.create(
-                new ExtentSettings(), keeper.ledger(), new CommandIdentity(Role.EXTENT_MANAGER, 1, 1), keeper);
+                new ExtentSettings(), keeper.ledger(), new CommandIdentity(Role.EXTENT_MANAGER, 1, 1), keeper.events());
         keeper.attach(protocol);
         protocol.onConnected(server);
     }
