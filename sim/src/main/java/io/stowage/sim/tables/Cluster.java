@@ -170,6 +170,11 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
         restart();
     }
 
+    /** A restore brings back removed disks as unresponsive ones, which can look like a mass failure. */
+    void shortenMassFailureHold() {
+        server.require(server.configure(OPERATOR, ConfigKey.MASS_FAILURE_HOLD_MS, 60_000));
+    }
+
     void setClockBack(final int durationMs) {
         server.pass(-durationMs);
     }

@@ -110,6 +110,7 @@ final class ReplicaSimulation {
     }
 
     private void runSteps(final int steps) throws IOException {
+        cluster.shortenMassFailureHold();
         for (int i = history.random.nextInt(5, 8); i > 0; i--) {
             addDisk();
         }

@@ -167,7 +167,7 @@ final class ReplicaRead extends Request<byte[]> {
             return onDamaged(given, lane);
         }
         if (outcome == Outcome.MATCH || isOwnWrite) {
-            if (extent != null && extent.generation() != 0 && length > 0) {
+            if (extent != null && expected != 0 && length > 0) {
                 access.onRead(extent, given, failures);
             }
             final byte[] data = given.reply().data();
