@@ -34,7 +34,7 @@ abstract class ReplicaFixture {
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @RegisterExtension
-    final TestStowage stowage = new TestStowage();
+    final TestStowage stowage = newCluster();
 
     private final Map<List<Object>, MemoryStorage> storages = new HashMap<>();
     private long lastId;
@@ -57,6 +57,10 @@ abstract class ReplicaFixture {
                 keeper.poll();
             }
         });
+    }
+
+    TestStowage newCluster() {
+        return new TestStowage();
     }
 
     StoreTable newTable() {

@@ -307,7 +307,6 @@ final class KeeperParts {
         if (link == null) {
             replicas = null;
         } else {
-            extents.forEach(extent -> link.onSeen(extent.generation()));
             final ReplicaAccess access = new ReplicaAccess(
                     link,
                     new ReadOrder(link, chunks, policies),
@@ -323,6 +322,7 @@ final class KeeperParts {
                     damage,
                     (id, chunk) -> changes.markStaleAsync(id, chunk, polledAtNs));
             replicas = new ReplicaRequests(link, access, new Scrub(access, accounting));
+            extents.forEach(replicas::onLoaded);
             changes.setDataPath(replicas);
             siblings.setDataPath(replicas::overrulesHighest);
         }
@@ -346,7 +346,7 @@ final class KeeperParts {
             proof.onChanged(before.id());
             listings.onChanged(before, after, chunk -> generations.generation(before, chunk));
         });
-        accounting.setChangeListener(policyScan::review);
+        accounting.setChangeListener(this::onChanged);
         table.setListeners(id -> repairs.review(id, polledAtNs), this::onUnchecked, this::onDiscarded);
         orphans.setSuspectListener(this::onSuspect);
         repairs.setBlockedListener(policyScan::review);
@@ -384,6 +384,13 @@ final class KeeperParts {
     private void onDiscarded(final Extent discarded, final Extent kept) {
         proof.onChanged(kept.id());
         listings.onDiscarded(discarded, kept);
+    }
+
+    private void onChanged(final long id) {
+        policyScan.review(id);
+        if (replicas != null) {
+            replicas.onChanged(id);
+        }
     }
 
     private void onSuspect(final int chunk) {

@@ -50,6 +50,10 @@ public final class ChunkMap implements ChunkListing.Listener {
     /** By chunk, a bit for each tier in which it currently accepts new segments. */
     private final Int2IntCounterMap openTiers = new Int2IntCounterMap(0);
 
+    private record Capacity(long capacityTier, long performanceTier) {}
+
+    private final Int2ObjectHashMap<Capacity> capacities = new Int2ObjectHashMap<>();
+
     private boolean isAnyClosed;
 
     private Runnable closeListener = () -> {};
@@ -96,6 +100,15 @@ public final class ChunkMap implements ChunkListing.Listener {
      */
     public boolean isOpen(final int id, final Tier tier) {
         return (openTiers.get(id) & (1 << tier.value())) != 0;
+    }
+
+    /** Returns the size of a chunk's tier, as of the last listing; 0 if it is not known. */
+    public long capacityOf(final int id, final Tier tier) {
+        final Capacity known = capacities.get(id);
+        if (known == null) {
+            return 0;
+        }
+        return tier == Tier.PERFORMANCE ? known.performanceTier : known.capacityTier;
     }
 
     public @Nullable Chunk get(final int id) {
@@ -240,6 +253,7 @@ public final class ChunkMap implements ChunkListing.Listener {
         rulesByPool.put((int) row.pool(), ChunkListing.survivalRule(row));
         final int withCapacity = (row.capacityBytes() > 0 ? 1 << Tier.CAPACITY.value() : 0)
                 | (row.performanceBytes() > 0 ? 1 << Tier.PERFORMANCE.value() : 0);
+        capacities.put(id, new Capacity(row.capacityBytes(), row.performanceBytes()));
         tiers.put(id, row.stopping() == 0 ? withCapacity : 0);
         put(new Chunk(id, ip, row.port(), row.health(), row.adminState(), row.isolation()));
         if (incarnations.put(id, row.incarnation()) != row.incarnation()) {
@@ -264,6 +278,7 @@ public final class ChunkMap implements ChunkListing.Listener {
                 count(locations.remove(chunk.id()), -1);
                 incarnations.remove(chunk.id());
                 tiers.remove(chunk.id());
+                capacities.remove(chunk.id());
                 setOpenTiers(chunk.id(), 0);
                 changed.add(chunk.id());
             }

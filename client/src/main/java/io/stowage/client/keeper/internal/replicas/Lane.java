@@ -3,6 +3,8 @@ package io.stowage.client.keeper.internal.replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The unfinished requests of one extent, in the order of the calls. Each starts when no earlier one conflicts with it. */
 final class Lane {
@@ -34,8 +36,14 @@ final class Lane {
         return requests.isEmpty();
     }
 
-    boolean hasWrite() {
-        return requests.stream().anyMatch(Request::isWrite);
+    /** Returns the future of the oldest write, or null if there is none. */
+    @Nullable
+    CompletableFuture<?> firstWrite() {
+        return requests.stream()
+                .filter(Request::isWrite)
+                .findFirst()
+                .map(request -> request.future)
+                .orElse(null);
     }
 
     boolean hasUnansweredWrite() {

@@ -16,6 +16,7 @@ import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.trust.Fencing;
 import io.stowage.client.keeper.internal.trust.TableProof;
 import io.stowage.client.keeper.internal.writes.WriteGate;
+import io.stowage.codecs.Tier;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class ReplicaAccess {
     }
 
     final RangeRepairs rangeRepairs = new RangeRepairs(this);
+    final ThickSpace thickSpace = new ThickSpace(this);
     final ReadLease readLease;
     final DamageLog damage;
 
@@ -269,6 +271,10 @@ public final class ReplicaAccess {
 
     Collection<Chunk> chunks() {
         return chunks.all();
+    }
+
+    long capacityOf(final int chunk, final Tier tier) {
+        return chunks.capacityOf(chunk, tier);
     }
 
     boolean isKnown(final int chunk) {

@@ -81,14 +81,32 @@ public final class ReplicaRequests {
         return true;
     }
 
+    /** A write of the application creates them too. */
+    private CompletableFuture<?> createSegments(final long id) {
+        final Lane lane = lanesByExtent.get(id);
+        final CompletableFuture<?> running = lane == null ? null : lane.firstWrite();
+        return running == null ? write(id, 0, DaemonCalls.NO_DATA) : running;
+    }
+
     private boolean hasWrite(final long id) {
         final Lane lane = lanesByExtent.get(id);
-        return lane != null && lane.hasWrite();
+        return lane != null && lane.firstWrite() != null;
     }
 
     /** Returns whether the application still waits for the result of a write. */
     public boolean hasUnansweredWrites() {
         return stopCause == null && lanes.stream().anyMatch(Lane::hasUnansweredWrite);
+    }
+
+    /** Notes an extent that the table had at the start. */
+    public void onLoaded(final Extent extent) {
+        link.onSeen(extent.generation());
+        access.thickSpace.onExtent(extent);
+    }
+
+    /** Notes an extent that is new, or whose layout has changed. */
+    public void onChanged(final long id) {
+        access.thickSpace.onChanged(id);
     }
 
     /** Keeps the reads that were called so far from taking the extent for one that was never allocated. */
@@ -143,6 +161,7 @@ public final class ReplicaRequests {
         if (stopCause != null) {
             failAll(stopCause);
         } else {
+            work += access.thickSpace.poll(this::createSegments);
             access.readLease.poll(!lanes.isEmpty(), nowNs);
             // The lanes go second, so that the writes which a repair has held go on before a read asks for the next.
             work += access.rangeRepairs.poll() + (lanes.isEmpty() ? 0 : pollLanes());

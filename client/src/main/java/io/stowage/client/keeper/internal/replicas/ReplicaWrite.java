@@ -159,9 +159,15 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         if (!hasQuorum) {
             return retry("it has " + current.size() + " current replicas, and needs " + access.quorumOf(extent));
         }
+        if (change == null && !access.thickSpace.admits(extent, data.length)) {
+            return waitFor(ThickSpace.AWAITED);
+        }
         open = access.tryWrite(this);
         if (open == null) {
             return waitFor(ReplicaAccess.HELD);
+        }
+        if (change == null) {
+            access.thickSpace.charge(extent, data.length);
         }
         // A write that reaches too few replicas holds up its range and its memory until the others return.
         final boolean mayLackQuorum = access.countAlive(current) < access.quorumOf(extent);
