@@ -85,7 +85,10 @@ class ThickSpaceTest extends ReplicaFixture {
                 .toList();
         advance(2);
 
-        assertThat(writes).map(CompletableFuture::isDone).as("a two-hundredth of a disk").containsExactly(true, true, false);
+        assertThat(writes)
+                .map(CompletableFuture::isDone)
+                .as("a two-hundredth of a disk")
+                .containsExactly(true, true, false);
         network.heal();
         List.copyOf(network.held).forEach(held -> stowage.await(network.deliver(held)));
         stowage.await(writes.getLast());
