@@ -2,10 +2,13 @@ package io.stowage.server.encryption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.ThreadMXBean;
 import io.stowage.probe.linux.NativeAesGcm;
+import java.lang.foreign.Arena;
+import java.lang.foreign.SymbolLookup;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Random;
@@ -25,7 +28,10 @@ class CipherLibraryTest {
 
     @BeforeEach
     void requireOpenSsl() {
-        assumeThat(NativeAesGcm.obstacle()).isNull();
+        // Only a missing library skips the tests, not a binding that fails to link to it.
+        assumeThat(catchThrowable(() -> SymbolLookup.libraryLookup("libcrypto.so.3", Arena.global())))
+                .isNull();
+        assertThat(NativeAesGcm.obstacle()).isNull();
     }
 
     private byte[] bytes(final int length) {

@@ -7,6 +7,7 @@ import io.stowage.system.blockstore.BlockStore.Daemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +68,11 @@ class BlockStoreRebuildIT {
             System.out.printf(
                     "cap %d MiB/s: rebuilt %d MiB in %.1f s; before: %s; during: %s%n",
                     capMib, lostMib, seconds, latencies(before), latencies(during.get()));
+            for (final String direction : List.of("read", "write")) {
+                assertThat(during.get().get(0).get(direction).get("total_ios").asLong())
+                        .as("%ss during the rebuild", direction)
+                        .isPositive();
+            }
             if (capMib > 0) {
                 // Each node may start with two copies and three seconds' worth.
                 final double mibPerNode = (double) lostMib / store.daemons.size();

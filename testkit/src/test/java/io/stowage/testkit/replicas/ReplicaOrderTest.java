@@ -85,7 +85,7 @@ class ReplicaOrderTest extends ReplicaFixture {
     }
 
     @Test
-    void shouldRefuseWhatExceedsTheQueueAndKeepSpaceForIdleExtents() {
+    void shouldLimitEachExtentToAQuarterOfTheQueueAndKeepTheLastForFirstRequests() {
         settings = context -> context.maxQueuedBytes(16 * (16 << 10));
         restart();
         final List<Long> hung = List.of(written("a"), written("b"), written("c"), written("d"));
