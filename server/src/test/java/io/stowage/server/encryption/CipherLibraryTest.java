@@ -27,6 +27,7 @@ class CipherLibraryTest {
     private final byte[] header = bytes(EnvelopeLayout.HEADER_LENGTH);
 
     @BeforeEach
+    @SuppressWarnings("restricted")
     void requireOpenSsl() {
         // Only a missing library skips the tests, not a binding that fails to link to it.
         assumeThat(catchThrowable(() -> SymbolLookup.libraryLookup("libcrypto.so.3", Arena.global())))
