@@ -89,7 +89,7 @@ final class Recovery {
         return state == State.OPEN ? Progress.PROCEED : judge(Objects.requireNonNull(probe));
     }
 
-    /** Decides anew, because no replica that has answered a read has the table's generation. */
+    /** Decides again, because no replica that has answered a read has the table's generation. */
     void reopen(final Extent extent) {
         if (state != State.RECOVERING) {
             access.openExtents.remove(id);
