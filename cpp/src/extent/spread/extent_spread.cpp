@@ -26,24 +26,31 @@ ExtentSpread::ExtentSpread(const FleetView &view, ExtentRecord record)
         group(at);
     }
     rule_ = &view.ruleDomains(pool_);
-    meetsRule_ = !rule_->hasRule() || mostInOneDomain(record) <= ruleLimit();
+    meetsRule_ = !rule_->hasRule() || leftAfterWorstLoss(record) >= needed_;
     zoneSurplus_ -= zoneShare();
 }
 
-int ExtentSpread::mostInOneDomain(ExtentRecord record) const {
+/// How many current segments remain without the domain that has most of them.
+int ExtentSpread::leftAfterWorstLoss(ExtentRecord record) const {
+    int current = 0;
     int most = 0;
     for (int i = 0; i < width_; i++) {
+        if (record.isStale(i)) {
+            continue;
+        }
+        current++;
         const FleetView::Chunk &chunk = view_.chunk(record.ordinal(i));
         if (chunk.domains[level::kPool] == 0) {
             continue;
         }
         int inDomain = 1;
         for (int other = 0; other < i; other++) {
-            inDomain += view_.chunk(record.ordinal(other)).domains[rule_->level()] == chunk.domains[rule_->level()] ? 1 : 0;
+            const bool isInDomain = view_.chunk(record.ordinal(other)).domains[rule_->level()] == chunk.domains[rule_->level()];
+            inDomain += isInDomain && !record.isStale(other) ? 1 : 0;
         }
         most = std::max(most, inDomain);
     }
-    return most;
+    return current - most;
 }
 
 /// A majority, or one of two, if the survival rule allows that.

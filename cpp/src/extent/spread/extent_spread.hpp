@@ -24,7 +24,7 @@ public:
     [[nodiscard]] bool isReadable() const { return count_ >= needed_; }
     [[nodiscard]] bool isDegraded() const { return count_ < width_; }
 
-    /// Whether no domain holds more segments than the pool's survival rule allows. Stale and unreachable ones count too.
+    /// Whether the current segments survive the loss that the pool's rule names. Unreachable ones count, and stale ones do not.
     [[nodiscard]] bool meetsRule() const { return meetsRule_; }
 
     /// What marks its record if a move to improve its spread is refused or fails.
@@ -53,7 +53,7 @@ private:
     static constexpr int kNone = -1;
 
     void group(int at);
-    [[nodiscard]] int mostInOneDomain(ExtentRecord record) const;
+    [[nodiscard]] int leftAfterWorstLoss(ExtentRecord record) const;
     [[nodiscard]] int zoneShare() const;
     [[nodiscard]] int copyForRule() const;
     [[nodiscard]] std::uint32_t moveApartFromRule(int attempt) const;

@@ -1023,7 +1023,7 @@
       <field name="sinkBytes" id="27" type="uint64" description="PERFORMANCE only: nominal bytes of all segments of the extents that are due to sink"/>
       <field name="sinksRefused" id="28" type="uint32" description="PERFORMANCE only: extents that are due to sink, and whose last reservation for that was refused"/>
       <field name="pinsRefused" id="29" type="uint32" description="PERFORMANCE only: extents that should be pinned, and whose last reservation for that was refused"/>
-      <field name="ruleUnmet" id="30" type="uint32" presence="optional" sinceVersion="8" description="Extents with more segments in one domain than survivalRule allows. Stale and unreachable segments count too"/>
+      <field name="ruleUnmet" id="30" type="uint32" presence="optional" sinceVersion="8" description="Extents whose current segments would not survive the loss that survivalRule names. Unreachable segments count, and stale ones do not"/>
       <field name="survivalRule" id="31" type="SurvivalRule" presence="optional" sinceVersion="8" description="The pool's rule in the chunk listing. Unless it is the pool's present rule, ruleUnmet is ignored"/>
     </group>
     <group name="checks" id="17" dimensionType="groupSizeEncoding" description="One entry for each stop check that this listing showed">
@@ -2093,7 +2093,7 @@
       <field name="pinsRefused" id="26" type="uint32" description="PERFORMANCE only: extents that should be pinned, and whose last reservation for that was refused"/>
       <field name="locality" id="27" type="BalanceState" description="Whether replicas are being moved to their volumes' nodes, or why not. EVEN: no report counts any that wait or were refused; BLOCKED: all moves were refused"/>
       <field name="survivalRule" id="28" type="SurvivalRule" presence="optional" sinceVersion="8" description="SURVIVE_LOSS_OF in this pool"/>
-      <field name="ruleUnmet" id="29" type="uint32" presence="optional" sinceVersion="8" description="Extents that are known not to meet that rule, by where their segments are"/>
+      <field name="ruleUnmet" id="29" type="uint32" presence="optional" sinceVersion="8" description="Extents that are known not to meet that rule, by where their current segments are"/>
       <field name="ruleUnknown" id="30" type="uint32" presence="optional" sinceVersion="8" description="Further extents that may not meet it, because they may be degraded and their extent manager does not count ruleUnmet"/>
     </group>
   </sbe:message>

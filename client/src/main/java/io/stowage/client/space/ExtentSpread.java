@@ -94,7 +94,7 @@ final class ExtentSpread {
             }
         }
         ruleDomains = view.ruleDomains(pool);
-        meetsRule = !ruleDomains.hasRule() || mostInOneDomain(records, offset) <= ruleLimit();
+        meetsRule = !ruleDomains.hasRule() || leftAfterWorstLoss(records, offset) >= needed;
         zoneSurplus -= zoneShare();
         sharedLevels = 0;
         for (int i = 1; i < count; i++) {
@@ -112,13 +112,21 @@ final class ExtentSpread {
         return width - needed;
     }
 
-    /** Counts stale and unreachable segments too: the rule is about where the segments are. */
-    private int mostInOneDomain(final int[] records, final int offset) {
+    /**
+     * Returns how many current segments remain without the domain that has most of them. Unreachable ones count, because
+     * they return with their data.
+     */
+    private int leftAfterWorstLoss(final int[] records, final int offset) {
+        int current = 0;
         int listed = 0;
         int most = 0;
         for (int i = 0; i < width; i++) {
-            final int segment = ExtentIndex.segment(records, offset, i);
-            final int chunk = segment < 0 ? ~segment : segment;
+            final int chunk = ExtentIndex.segment(records, offset, i);
+            if (chunk < 0) {
+                // It is stale.
+                continue;
+            }
+            current++;
             if (view.pool(chunk) != 0) {
                 final int domain = view.domain(chunk, ruleDomains.level());
                 int inDomain = 1;
@@ -129,7 +137,7 @@ final class ExtentSpread {
                 most = Math.max(most, inDomain);
             }
         }
-        return most;
+        return current - most;
     }
 
     /** Returns how many segments the preferred zone should hold: a majority, or one of two, if the rule allows that. */
@@ -199,7 +207,7 @@ final class ExtentSpread {
         return zone != 0 && view.domain(copies[copy], ZONE) == zone;
     }
 
-    /** Returns whether no domain holds more segments than the pool's survival rule allows; true without a rule. */
+    /** Returns whether the current segments survive the loss that the pool's rule names; true without a rule. */
     boolean meetsRule() {
         return meetsRule;
     }

@@ -23,11 +23,15 @@ class SpreadCensusTest {
     private static final int CHUNKS = 14;
 
     private record ModelExtent(int needed, List<ChunkLocation> segments, long stale) {
-        List<ChunkLocation> copies() {
+        List<ChunkLocation> current() {
             return IntStream.range(0, segments.size())
-                    .filter(i -> (stale & (1L << i)) == 0 && segments.get(i).isReachable())
+                    .filter(i -> (stale & (1L << i)) == 0)
                     .mapToObj(segments::get)
                     .toList();
+        }
+
+        List<ChunkLocation> copies() {
+            return current().stream().filter(ChunkLocation::isReachable).toList();
         }
     }
 
@@ -181,8 +185,8 @@ class SpreadCensusTest {
 
             final ExtentSpread extent = census(chunks).evaluate(index.records(ExtentIndex.bucketOf(1)), index.find(1));
 
-            // Stale and unreachable segments count.
-            final boolean meets = survives(naive.segments, naive.needed, level, 1) == 1;
+            // Unreachable segments count, and stale ones do not.
+            final boolean meets = survives(naive.current(), naive.needed, level, 1) == 1;
             assertThat(extent.meetsRule()).as("seed %d", seed).isEqualTo(meets);
             final long most = naive.segments.stream()
                     .mapToLong(each -> inDomain(naive, each, level))

@@ -45,7 +45,7 @@ final class Effects {
             case SEGMENTS_UNKNOWN ->
                 "They are not deleted. Their chunks cannot be removed, and do not pass a stop check.";
             case SURVIVAL_RULE_UNMET ->
-                "Until they are moved, these extents do not survive the failure that the pool requires.";
+                "Until they are repaired, these extents do not survive the failure that the pool requires.";
             case SPREAD_POOR ->
                 "Until they are moved, these extents may survive fewer failures than the topology allows.";
             case SPREAD_UNKNOWN -> "The data may survive fewer failures than it should, and Stowage would not notice.";

@@ -241,8 +241,8 @@ public enum HealthCode {
             "bring back the chunks that are unresponsive or LOST, and remove none of them; 'stowage chunk list' shows them",
             Level.ERROR),
     SURVIVAL_RULE_UNMET(
-            "Extents have more segments in one failure domain than the [survival rule](../concepts/placement.md#required-survival) allows. They were placed during an outage, by a rebuild, or before the rule was set.",
-            "wait while spread repair moves them; otherwise bring back the domain that is down, or free or add space in the domains that hold the fewest segments",
+            "The current segments of extents would not survive the loss that the [survival rule](../concepts/placement.md#required-survival) names. The extents have stale segments, or were placed during an outage, by a rebuild, or before the rule was set.",
+            "wait while they are refreshed or spread repair moves them; otherwise bring back the domain that is down, or free or add space in the domains that hold the fewest segments",
             Level.WARN),
     SPREAD_POOR(
             "Extents have more segments in one zone, rack, brick or node than the topology requires, so they may survive fewer failures than they could. The finding says whether the [repair](../concepts/balance.md#spread-repair) runs.",

@@ -53,13 +53,16 @@ final class SpreadFindings {
     }
 
     private static String unmetRemedy(final SpreadRow row, final String domain, final SettingText settings) {
+        final String refresh =
+                row.degraded() > 0 ? "stale segments are refreshed once their chunks are up. Otherwise " : "";
         final String addSpace = "bring back any " + domain + " that is down, or free or add space in the " + domain
                 + "s that hold the fewest segments";
         return switch (row.repair()) {
             case EVEN ->
-                addSpace + ". No move helps a single replica, or an extent that is too wide for the number of " + domain
+                refresh + addSpace
+                        + ". No move helps a single replica, or an extent that is too wide for the number of " + domain
                         + "s";
-            case BLOCKED -> addSpace;
+            case BLOCKED -> refresh + addSpace;
             case RUNNING -> "wait: spread repair moves these extents first. If moves are refused, " + addSpace;
             default -> SurvivalText.remedy(row, settings);
         };

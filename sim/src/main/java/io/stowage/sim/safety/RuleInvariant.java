@@ -160,7 +160,7 @@ final class RuleInvariant {
                         .filter(row -> row.state() == SpreadReportState.CURRENT)
                         .map(SpreadReporterRow::em)
                         .flatMap(em -> ems.get(em - 1).sent.atReport().values().stream())
-                        .filter(extent -> !meets(extent))
+                        .filter(extent -> !meetsWithCurrent(extent))
                         .toList();
         for (final SurvivalRuleRow row : new SpreadQueries(fleet.queries).survivalRules()) {
             final List<ExtentRecord> inRow = unmet.stream()
@@ -206,6 +206,20 @@ final class RuleInvariant {
         return fleet.rules.level(extent.kind().pool()) == 0
                 || mostInOneDomain(extent)
                         <= extent.kind().segments() - extent.kind().needed();
+    }
+
+    /** The reports leave out stale segments. Placement counts them, because they are refreshed where they are. */
+    private boolean meetsWithCurrent(final ExtentRecord extent) {
+        final int pool = extent.kind().pool();
+        final List<Integer> current = chunksOf(extent).stream()
+                .filter(chunk -> !extent.isStale(extent.indexOf(chunk)))
+                .toList();
+        final int most = current.stream()
+                .mapToInt(chunk -> inDomainOf(chunk, current, pool))
+                .max()
+                .orElse(0);
+        return fleet.rules.level(pool) == 0
+                || current.size() - most >= extent.kind().needed();
     }
 
     private int mostInOneDomain(final ExtentRecord extent) {

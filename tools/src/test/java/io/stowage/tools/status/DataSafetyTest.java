@@ -134,6 +134,9 @@ class DataSafetyTest {
 
         reportSpread(POORLY_SPREAD + ",'survivalRule':'RACK','ruleUnmet':7");
         assertThat(health()).contains("no move can repair them now", "bring back any rack that is down");
+
+        reportSpread(POORLY_SPREAD + ",'survivalRule':'RACK','ruleUnmet':7,'degraded':7");
+        assertThat(health()).contains("stale segments are refreshed once their chunks are up");
     }
 
     @Test
