@@ -11,6 +11,7 @@ import io.stowage.codecs.RaiseChunkIdsEncoder;
 import io.stowage.codecs.ReportSpaceEndDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.SurvivalRule;
 import io.stowage.codecs.TableCheck;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.Blank;
@@ -57,6 +58,7 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
     long upFromMs;
     boolean wasRestored;
     boolean usesFencing;
+    private int racks = 1;
     Consumer<Disk> removalListener = _ -> {};
 
     private final History history;
@@ -93,12 +95,22 @@ final class Cluster implements LocalEngine.Observer, AutoCloseable {
 
     void addDisk() {
         final int node = disks.size() + 1;
-        server.require(server.registerNode(OPERATOR, address(node), "n" + node, "z", "r", ""));
+        server.require(server.registerNode(OPERATOR, address(node), "n" + node, "z", rackOf(node), ""));
         register(OPERATOR, node);
         disks.put(server.registeredChunk(), new Disk(server.registeredChunk(), node, history.nowMs));
         // Restores that forget a disk belong to the simulation of disk identity.
         backups.clear();
         backUp();
+    }
+
+    /** Puts the disks into two racks, of which the data must survive one. It must be called before they are added. */
+    void requireRackSurvival() {
+        racks = 2;
+        server.require(server.configure(OPERATOR, ConfigKey.SURVIVE_LOSS_OF, SurvivalRule.RACK.value()));
+    }
+
+    String rackOf(final int node) {
+        return node % racks == 0 ? "r" : "s";
     }
 
     private static IpAddresses.Words address(final int node) {

@@ -6,7 +6,9 @@ import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.keeper.internal.replicas.ReplicaLink;
 import io.stowage.client.keeper.internal.replicas.ReplicaSettings;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,9 @@ final class ReplicaManager extends KeeperProcess {
 
     /** The time until which each chunk is unreachable from this process. */
     final Map<Integer, Long> cutOffUntilMs = new HashMap<>();
+
+    /** The chunks that this process has seen out of service. */
+    final Set<Integer> seenAbsent = new HashSet<>();
 
     Life life = Life.RUNNING;
 

@@ -35,6 +35,9 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         /** The extent's replica count when the write was last sent. It may rise before the write ends. */
         private int replicas;
 
+        /** Whether it was sent to current replicas in two racks. */
+        private boolean wasSentToTwoRacks;
+
         private long generation;
 
         private Write(final long stamp, final long extent, final int from, final int to) {
@@ -92,13 +95,16 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         Existence existence = Existence.EXISTS;
     }
 
+    final RackOracle racks;
+
     private final History history;
     private final Map<Integer, ReplicaDaemon> daemons;
     private final Map<Long, Content> contents = new HashMap<>();
     private final Map<Long, Write> writes = new HashMap<>();
     private int calls;
 
-    ReplicaOracle(final History history, final Map<Integer, ReplicaDaemon> daemons) {
+    ReplicaOracle(final History history, final Map<Integer, ReplicaDaemon> daemons, final RackOracle racks) {
+        this.racks = racks;
         this.history = history;
         this.daemons = daemons;
     }
@@ -133,6 +139,7 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         if (write == null || extent == null || !extent.currentChunks().contains(request.chunk())) {
             return;
         }
+        write.wasSentToTwoRacks |= racks.span(extent.currentChunks());
         write.replicas = sender.table.knownReplicas(extent);
         if (sender.life == Life.RUNNING) {
             checkNewGeneration(write, request.generation());
@@ -195,6 +202,9 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         final Extent durable = manager.table.onDisk(write.extent);
         if (manager.life == Life.RUNNING && durable != null && write.from < write.to) {
             requireDurable(write, durable, manager.settings.writeQuorum);
+            if (write.wasSentToTwoRacks) {
+                racks.onAcknowledged(manager, write.stamp, write.storedOn);
+            }
         }
         onCertain(write);
     }

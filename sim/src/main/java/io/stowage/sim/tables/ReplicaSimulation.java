@@ -67,7 +67,7 @@ final class ReplicaSimulation {
         this.cluster = cluster;
         this.directory = directory;
         network = new ReplicaNetwork(history);
-        oracle = new ReplicaOracle(history, daemons);
+        oracle = new ReplicaOracle(history, daemons, new RackOracle(history, cluster));
         workload = new ReplicaWorkload(history, oracle);
         writeQuorum = history.pick(List.of(0, 0, 0, 1, 2, 3));
     }
@@ -76,6 +76,9 @@ final class ReplicaSimulation {
         final History history = new History(options);
         final Path directory = newDirectory();
         try (Cluster cluster = new Cluster(history)) {
+            if (options.seed() % 3 == 0 && history.injects("survival rule")) {
+                cluster.requireRackSurvival();
+            }
             final ReplicaSimulation simulation = new ReplicaSimulation(history, cluster, directory);
             try {
                 simulation.runSteps(options.steps());
@@ -312,6 +315,7 @@ final class ReplicaSimulation {
         }
         for (final ReplicaManager each : managers) {
             each.runningMs += each.isFrozen ? 0 : History.TICK_MS;
+            oracle.racks.observe(each);
             workload.checkPending(each);
         }
         if (manager().life == Life.DEAD) {

@@ -28,6 +28,7 @@ class ReplicaSimulationTest {
         }
         assertThat(events)
                 .contains("write acknowledged", "read checked", "extent deleted", "extents of 0.7", "drain")
+                .contains("write checked under the survival rule")
                 .contains("request lost", "request late", "request duplicated", "reply lost", "reply late")
                 .contains("request served after its end", "reply FENCED", "reply OTHER_GENERATION")
                 .contains("copy step or deletion duplicated", "block damaged", "reply DAMAGED")

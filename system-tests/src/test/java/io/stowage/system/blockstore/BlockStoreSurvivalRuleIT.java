@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,16 +19,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
- * Runs the example block store on three racks that must survive the loss of one, on three members with TLS. The first
- * rack has four nodes, and the others start with one each, so that they fill first.
+ * Runs the example block store on racks that must survive the loss of one, on three members with TLS. The first
+ * rack has four nodes. Two more nodes are in one or two small racks.
  */
 @Tag("long")
 class BlockStoreSurvivalRuleIT {
     private static final int LARGE_RACK_NODES = 4;
     private static final int OUTAGE_EXTENTS = 8;
     private static final String PATTERN = "--name=data --rw=write --bs=1m --verify=crc32c";
+    private static final String RANDOM_WRITES = "--name=busy --rw=randwrite --bs=16k --iodepth=4 --verify=crc32c";
     private static final String RULE = "rule      must survive the loss of a rack; ";
 
     @TempDir
@@ -77,6 +80,35 @@ class BlockStoreSurvivalRuleIT {
         }
     }
 
+    @Test
+    @Timeout(600)
+    void shouldWriteOnWhenTheRackWithTwoReplicasIsSwitchedOff() throws Exception {
+        store.runCommand("node", "move", "node5", "--zone", "zone-1", "--rack", "rack-2");
+        store.runCommand("node", "move", "node6", "--zone", "zone-1", "--rack", "rack-2");
+        store.runCommand("config", "set", "SURVIVE_LOSS_OF", "RACK", "--yes");
+        store.request("PUT", "/busy/" + 4 * OUTAGE_EXTENTS + "M/thin");
+        final FutureTask<JsonNode> writes =
+                new FutureTask<>(() -> programs.fio(programs.uri("busy"), RANDOM_WRITES + " --rate_iops=,50"));
+        Thread.ofPlatform().daemon().start(writes);
+        // The small rack alone has too few nodes for a new extent.
+        store.await(() -> store.replicas().size() == OUTAGE_EXTENTS ? "" : "fio has not written every extent");
+        assertThat(extentsInLargeRack(2)).isPositive();
+        final List<Daemon> largeRack = List.copyOf(store.daemons.subList(0, LARGE_RACK_NODES));
+
+        largeRack.forEach(Daemon::kill);
+
+        assertThat(writes).isNotDone();
+        writes.get();
+        awaitOutput("health", "MASS_FAILURE");
+        awaitOutput("status", RULE + OUTAGE_EXTENTS + " extents do not meet this rule");
+
+        largeRack.forEach(store::restart);
+        awaitOutput("status", RULE + "all data meets this rule");
+        store.awaitConsistent();
+        store.requireSameReplicas();
+        programs.fio(programs.uri("busy"), RANDOM_WRITES + " --verify_only");
+    }
+
     private void fillTwoRacks() throws IOException {
         create("kept", 96);
         HttpResponse<String> answer = createFiller();
@@ -120,13 +152,17 @@ class BlockStoreSurvivalRuleIT {
         programs.fio(programs.uri(volume), PATTERN + " --do_verify=0");
     }
 
-    /** Counts by the files on the disks. The other racks have too few nodes for all three replicas. */
     private long extentsInLargeRackOnly() {
+        return extentsInLargeRack(3);
+    }
+
+    /** Counts the extents that have this many replicas there, by the files on the disks. */
+    private long extentsInLargeRack(final int replicas) {
         final List<File> inLargeRack = store.daemons.subList(0, LARGE_RACK_NODES).stream()
-                .flatMap(daemon -> daemon.files("thick").stream())
+                .flatMap(daemon -> daemon.files("thick", "thin").stream())
                 .toList();
         return store.replicas().values().stream()
-                .filter(inLargeRack::containsAll)
+                .filter(files -> files.stream().filter(inLargeRack::contains).count() == replicas)
                 .count();
     }
 

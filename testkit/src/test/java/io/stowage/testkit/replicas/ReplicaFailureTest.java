@@ -140,6 +140,8 @@ class ReplicaFailureTest extends ReplicaFixture {
         final long id = written("old");
         chunks(id).subList(0, 2).forEach(chunk -> stowage.disk(chunk).stop());
         advance(30);
+        // Keeps the keeper from rebuilding one of them.
+        network.refuses = request -> request.operation() == Operation.CREATE;
 
         failureOf(write(id, 0, "new"));
 

@@ -29,6 +29,7 @@ import io.stowage.client.keeper.internal.reconcile.DiskComparisons;
 import io.stowage.client.keeper.internal.reconcile.Salvage;
 import io.stowage.client.keeper.internal.reconcile.SegmentReview;
 import io.stowage.client.keeper.internal.reconcile.SiblingCheck;
+import io.stowage.client.keeper.internal.repair.AwaitedRebuilds;
 import io.stowage.client.keeper.internal.repair.CopyPace;
 import io.stowage.client.keeper.internal.repair.OptionalMoves;
 import io.stowage.client.keeper.internal.repair.RepairAdmission;
@@ -178,7 +179,9 @@ final class KeeperParts {
         repairJobs = new RepairJobs(listings);
         pace = new CopyPace(settings);
         final RunningCopies running = new RunningCopies(pace);
-        final RepairPlanner repairPlanner = new RepairPlanner(repairJobs, chunks, choice, policies, writes, settings);
+        final AwaitedRebuilds awaited = new AwaitedRebuilds(repairJobs, lease);
+        final RepairPlanner repairPlanner =
+                new RepairPlanner(repairJobs, awaited, chunks, choice, policies, writes, settings);
         final RetryPause retryPause = new RetryPause();
         final RepairOutcomes outcomes = new RepairOutcomes(
                 repairJobs, running, retryPause, listings, disks, orphans, writes, counters, settings, this::onSuspect);
@@ -320,6 +323,7 @@ final class KeeperParts {
                     evidence,
                     calls,
                     damage,
+                    awaited,
                     (id, chunk) -> changes.markStaleAsync(id, chunk, polledAtNs));
             replicas = new ReplicaRequests(link, access, new Scrub(access, accounting));
             extents.forEach(replicas::onLoaded);

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -39,6 +40,7 @@ public final class ChunkMap implements ChunkListing.Listener {
     private final Int2IntCounterMap chunksByNode = new Int2IntCounterMap(0);
     private final Int2IntCounterMap chunksByZone = new Int2IntCounterMap(0);
     private final Int2ObjectHashMap<SurvivalRule> rulesByPool = new Int2ObjectHashMap<>();
+    private final Long2LongHashMap ruleDomains = new Long2LongHashMap(-1);
     private final Set<Integer> changed = new LinkedHashSet<>();
 
     /**
@@ -138,6 +140,14 @@ public final class ChunkMap implements ChunkListing.Listener {
     /** Returns a pool's survival rule, as of the latest listing. */
     public SurvivalRule survivalRule(final int pool) {
         return rulesByPool.getOrDefault(pool, SurvivalRule.NONE);
+    }
+
+    /**
+     * Returns a key for the chunk's failure domain of the kind that its pool must survive. All chunks of a pool
+     * without a survival rule have the same key, and so have all unknown chunks.
+     */
+    public long ruleDomain(final int id) {
+        return ruleDomains.get(id);
     }
 
     /**
@@ -251,6 +261,7 @@ public final class ChunkMap implements ChunkListing.Listener {
         count(locations.put(id, new Location((int) row.node(), zone(row), (int) row.pool())), -1);
         count(locations.get(id), 1);
         rulesByPool.put((int) row.pool(), ChunkListing.survivalRule(row));
+        ruleDomains.put(id, ruleDomainOf(row));
         final int withCapacity = (row.capacityBytes() > 0 ? 1 << Tier.CAPACITY.value() : 0)
                 | (row.performanceBytes() > 0 ? 1 << Tier.PERFORMANCE.value() : 0);
         capacities.put(id, new Capacity(row.capacityBytes(), row.performanceBytes()));
@@ -259,6 +270,18 @@ public final class ChunkMap implements ChunkListing.Listener {
         if (incarnations.put(id, row.incarnation()) != row.incarnation()) {
             changed.add(id);
         }
+    }
+
+    private static long ruleDomainOf(final ChunksReplyDecoder.RowsDecoder row) {
+        final SurvivalRule rule = ChunkListing.survivalRule(row);
+        final long domain = switch (rule) {
+            case NODE -> row.node();
+            case BRICK -> row.brick() == 0 ? -row.node() : row.brick();
+            case RACK -> row.rack();
+            case ZONE -> row.zone();
+            default -> 0;
+        };
+        return Hashing.compoundKey(rule.value(), (int) domain);
     }
 
     @Override
@@ -277,6 +300,7 @@ public final class ChunkMap implements ChunkListing.Listener {
                 chunks.remove(chunk.id());
                 count(locations.remove(chunk.id()), -1);
                 incarnations.remove(chunk.id());
+                ruleDomains.remove(chunk.id());
                 tiers.remove(chunk.id());
                 capacities.remove(chunk.id());
                 setOpenTiers(chunk.id(), 0);

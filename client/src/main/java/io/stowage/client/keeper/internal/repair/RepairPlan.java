@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  segment  its chunk                       action
- *  stale    alive and in service            refresh in place, unless it must be kept
+ *  stale    alive and in service            refresh in place, unless it must be kept or holds up a write
  *  any      lost or unknown                 rebuild elsewhere
+ *  any      holds up a write                rebuild elsewhere
  *  stale    draining, or copies to it fail  rebuild elsewhere
  *  stale    unresponsive or in maintenance  wait; rebuild elsewhere if below the minimum redundancy
  *  current  draining                        move
@@ -66,15 +67,22 @@ public record RepairPlan(
      * Returns the most urgent repair or drain move of an extent, or null if there is nothing to do now.
      *
      * @param minRedundancy the redundancy below which a stale segment does not wait for its chunk.
+     * @param awaited the chunk of a segment for whose replacement a write waits, or 0.
      */
     static @Nullable RepairPlan of(
-            final Extent extent, final ChunkMap chunks, final Avoided avoided, final int minRedundancy) {
+            final Extent extent,
+            final ChunkMap chunks,
+            final Avoided avoided,
+            final int minRedundancy,
+            final int awaited) {
         final boolean mayWait = Math.max(0, spareSegments(extent, chunks)) >= minRedundancy;
         Action first = null;
         int index = 0;
         for (int i = 0; i < extent.segments().size(); i++) {
             final Segment segment = extent.segments().get(i);
-            final Action action = actionFor(segment, chunks.get(segment.chunk()), avoided, mayWait);
+            final Action action = segment.chunk() == awaited
+                    ? Action.REBUILD
+                    : actionFor(segment, chunks.get(segment.chunk()), avoided, mayWait);
             if (action != null && (first == null || action.compareTo(first) < 0)) {
                 first = action;
                 index = i;
@@ -86,7 +94,7 @@ public record RepairPlan(
     /** Returns whether all segments are current and reachable, and none needs a repair or is on a draining chunk. */
     static boolean isIntact(final Extent extent, final ChunkMap chunks) {
         return extent.segments().stream().allMatch(each -> !each.isStale() && chunks.isAlive(each.chunk()))
-                && of(extent, chunks, Avoided.NONE, 0) == null;
+                && of(extent, chunks, Avoided.NONE, 0, 0) == null;
     }
 
     /**
@@ -165,6 +173,10 @@ public record RepairPlan(
                 final boolean isSource = !segment.isStale() && (!chunk.isLost() || spare < 0);
                 (isSource ? sources : excluded).add(chunk.id());
             }
+        }
+        if (action == Action.REBUILD && !replaced.isStale() && !chunks.isLost(replaced.chunk())) {
+            // The server would offer its chunk as the last choice, but a current segment is never overwritten.
+            excluded.add(replaced.chunk());
         }
         if (avoided.failing != 0 && extent.indexOf(avoided.failing) < 0) {
             excluded.add(avoided.failing);

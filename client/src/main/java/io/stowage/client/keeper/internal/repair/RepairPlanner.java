@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("doclint:missing")
 public final class RepairPlanner {
     private final RepairJobs jobs;
+    private final AwaitedRebuilds awaited;
     private final ChunkMap chunks;
     private final ChunkChoice choice;
     private final Policies policies;
@@ -25,12 +26,14 @@ public final class RepairPlanner {
 
     public RepairPlanner(
             final RepairJobs jobs,
+            final AwaitedRebuilds awaited,
             final ChunkMap chunks,
             final ChunkChoice choice,
             final Policies policies,
             final WriteGate writes,
             final KeeperSettings settings) {
         this.jobs = jobs;
+        this.awaited = awaited;
         this.chunks = chunks;
         this.choice = choice;
         this.policies = policies;
@@ -41,7 +44,8 @@ public final class RepairPlanner {
     /** Returns the most urgent repair or drain move of an extent, or null if there is nothing to do now. */
     @Nullable
     RepairPlan repair(final Extent extent, final RepairHistory history) {
-        return RepairPlan.of(extent, chunks, avoided(extent, history), settings.minRedundancy);
+        return RepairPlan.of(
+                extent, chunks, avoided(extent, history), settings.minRedundancy, awaited.chunkOf(extent.id()));
     }
 
     /** Returns a plan to move an extent's segment off a chunk for balance, spread or locality, or null if it must stay. */

@@ -11,6 +11,7 @@ import io.stowage.client.keeper.internal.calls.CallDispatcher;
 import io.stowage.client.keeper.internal.cluster.ChunkMap;
 import io.stowage.client.keeper.internal.cluster.Lease;
 import io.stowage.client.keeper.internal.listing.Listings;
+import io.stowage.client.keeper.internal.repair.AwaitedRebuilds;
 import io.stowage.client.keeper.internal.safety.EvidenceCollector;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.trust.Fencing;
@@ -45,6 +46,7 @@ public final class ReplicaAccess {
     final ThickSpace thickSpace = new ThickSpace(this);
     final ReadLease readLease;
     final DamageLog damage;
+    final Quorums quorums;
 
     /** The extents whose {@link Recovery} has ended. A lane, and so its recovery, exists only while it has requests. */
     final LongHashSet openExtents = new LongHashSet();
@@ -76,6 +78,7 @@ public final class ReplicaAccess {
             final EvidenceCollector evidence,
             final CallDispatcher errors,
             final DamageLog damage,
+            final AwaitedRebuilds rebuilds,
             final StaleMarks marks) {
         ReplicaLink.requireFencing(fencing.isUsed());
         this.link = link;
@@ -92,6 +95,7 @@ public final class ReplicaAccess {
         this.damage = damage;
         this.marks = marks;
         readLease = new ReadLease(link.calls, chunks, lease, fencing, listings);
+        quorums = new Quorums(link, chunks, rebuilds, errors);
     }
 
     // Time and settings

@@ -45,6 +45,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     /** Where the range of the application's call ends. A long discard is several requests, and none may begin if it is wrong. */
     private final long callEnd;
 
+    private final WriteQuorum quorum;
     private State state = State.WAITING;
 
     /** What has been sent to the replicas; null before that. */
@@ -73,6 +74,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         super(access, id, offset, length);
         this.data = data;
         this.callEnd = callEnd;
+        quorum = new WriteQuorum(access.quorums, id);
     }
 
     static ReplicaWrite discard(
@@ -108,6 +110,11 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         open = null;
         recorded = null;
         state = State.WAITING;
+    }
+
+    @Override
+    void onEnded() {
+        quorum.onEnded();
     }
 
     @Override
@@ -155,6 +162,9 @@ final class ReplicaWrite extends Request<@Nullable Void> {
                 lane.failQueued(ReplicaAccess.LOST);
             }
             return retry(ReplicaAccess.LOST);
+        }
+        if (quorum.awaitsSecondDomain(extent)) {
+            return waitFor(WriteQuorum.SECOND_DOMAIN);
         }
         if (!hasQuorum) {
             return retry("it has " + current.size() + " current replicas, and needs " + access.quorumOf(extent));
@@ -224,7 +234,9 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         final List<Answer> missed = answers.stream()
                 .filter(answer -> answer.outcome(base, result) != Outcome.MATCH)
                 .toList();
+        final List<Integer> missedChunks = missed.stream().map(Answer::chunk).toList();
         if (!hasQuorum) {
+            quorum.onTooFew(asked(), missedChunks);
             // A replica that has only failed stays current, because the write may need it.
             missed.stream()
                     .filter(answer -> answer.outcome(base, result) != Outcome.FAILED)
@@ -232,11 +244,18 @@ final class ReplicaWrite extends Request<@Nullable Void> {
             return retry("it needs " + access.quorumOf(asked()) + " replicas, but "
                     + missed.stream().map(Answer::describe).collect(Collectors.joining("; ")));
         }
+        if (quorum.repeatsForSecondDomain(asked(), missedChunks)) {
+            return retry(
+                    WriteQuorum.SECOND_DOMAIN + ", but " + missed.getFirst().describe());
+        }
         marks = missed.stream().map(answer -> access.markStale(id, answer)).toList();
         return enter(next, "the table has not stored a stale mark");
     }
 
     private boolean record() {
+        if (!quorum.mayAcknowledge()) {
+            return retry(WriteQuorum.SECOND_DOMAIN);
+        }
         recorded = access.recordWrite(id, change().generation());
         return recorded == null
                 ? waitFor("another change of it is pending in the table")

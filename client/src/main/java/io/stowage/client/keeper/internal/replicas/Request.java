@@ -200,8 +200,11 @@ abstract class Request<T extends @Nullable Object> {
     final boolean end() {
         release();
         stage = Stage.ENDED;
+        onEnded();
         return true;
     }
+
+    void onEnded() {}
 
     /** Called when the deletion of the extent begins. */
     void onDeleting() {}
