@@ -138,7 +138,7 @@ final class AtomicWrites implements Closeable {
         }
     }
 
-    /** Removes a segment's records, which must never be replayed into a new file of its name. */
+    /** Removes a segment's records, which must never be replayed into a new file of its name, or into space that was freed. */
     void discardRecords(final SegmentName name) throws IOException {
         if (cycle.contains(name)) {
             exclusively(() -> checkpoint(0));

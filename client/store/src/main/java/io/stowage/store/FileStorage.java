@@ -1,20 +1,18 @@
 package io.stowage.store;
 
 import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentStorage;
 import io.stowage.client.keeper.StoredSegment;
-import io.stowage.codecs.Provision;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A thick segment gets its space when it is created. On a full disk, deletions still succeed, and so do writes of
  *       up to 64 MiB to thick segments. A file system that compresses or copies on write cannot guarantee that.
  *   <li>A thin segment takes space only for the blocks that have held something other than zeros.
+ *   <li>A discard frees the thin blocks of 256 KiB that it leaves without data. In the middle of a file, that needs
+ *       Linux, native access, and a file system that can punch holes. Otherwise {@link #thinUsedBytes} still counts them.
  * </ul>
  *
  * <p>A segment may have up to 16 GiB, and a write up to 1 GiB. The storage keeps up to 130 files open, and one more for
@@ -40,17 +40,16 @@ import org.jspecify.annotations.Nullable;
 public final class FileStorage implements SegmentStorage, Closeable {
     private static final int MAX_WRITE_BYTES = 1 << 30;
 
-    /** The longest write that {@code Replicas} accepts by default. */
-    private static final int GUARANTEED_WRITE_BYTES = 64 << 20;
-
     private final SegmentDirectory directory;
     private final AtomicWrites writes;
     private final ThinUsage thinUsage;
+    private final SegmentChanges changes;
 
     private FileStorage(final SegmentDirectory directory, final AtomicWrites writes) throws IOException {
         this.directory = directory;
         this.writes = writes;
         thinUsage = new ThinUsage(directory);
+        changes = new SegmentChanges(directory, writes, thinUsage);
     }
 
     /**
@@ -82,10 +81,26 @@ public final class FileStorage implements SegmentStorage, Closeable {
         return thinUsage.totalBytes();
     }
 
+    /**
+     * Takes over a segment that another storage has kept without checksums, in place of any that exists. Every block is
+     * {@linkplain #isVerified unverified} until all of it is written, even a block of zeros or one behind the content.
+     * The keeper does that after it has compared the replicas.
+     *
+     * <p>The segment has generation 0 until it is complete and durable, so delete the original only after this call. The
+     * import needs space for the segment, but not in the journal. One that fails frees that space again.
+     *
+     * @param request names the segment, and has its generation. Its length is the size of a thick segment, or else 0.
+     * @param content the segment's bytes from offset 0. It may omit zeros at the end. The caller closes it.
+     * @throws IOException if the disk fails or is full, or the content cannot be read.
+     */
+    public void importSegment(final SegmentRequest request, final InputStream content) throws IOException {
+        SegmentLayout.checkLimit(SegmentName.of(request), 0, request.length());
+        changes.importSegment(request, content);
+    }
+
     @Override
     public long generation(final SegmentRequest request) throws IOException {
-        final SegmentName name = SegmentName.of(request);
-        final SegmentHeader header = writes.access(name, () -> findHeader(name));
+        final SegmentHeader header = findHeader(SegmentName.of(request));
         return header == null ? 0 : header.generation();
     }
 
@@ -93,50 +108,54 @@ public final class FileStorage implements SegmentStorage, Closeable {
     public byte[] read(final SegmentRequest request) throws IOException {
         final SegmentName name = SegmentName.of(request);
         return writes.access(name, () -> {
-            try (FileChannel file = openSegment(name, READ)) {
-                return SegmentReader.read(file, requireHeader(file, name), request.offset(), request.length());
+            try (FileChannel file = directory.openExisting(name, READ)) {
+                return SegmentReader.read(file, SegmentHeader.require(file, name), request.offset(), request.length());
+            }
+        });
+    }
+
+    @Override
+    public boolean isVerified(final SegmentRequest request) throws IOException {
+        final SegmentName name = SegmentName.of(request);
+        final long end = SegmentLayout.endOf(request.offset(), request.length());
+        return writes.access(name, () -> {
+            try (FileChannel file = directory.openExisting(name, READ)) {
+                return SegmentReader.isVerified(file, SegmentHeader.require(file, name), request.offset(), end);
             }
         });
     }
 
     @Override
     public void write(final SegmentRequest request) throws IOException {
-        checkLimits(request, 0);
-        store(request, null);
+        checkWrite(request);
+        changes.write(request);
+    }
+
+    @Override
+    public void discard(final SegmentRequest request) throws IOException {
+        final long end = SegmentLayout.endOf(request.offset(), request.length());
+        changes.discard(SegmentName.of(request), Math.min(request.offset(), end), end, request.generation());
     }
 
     @Override
     public void create(final SegmentRequest request) throws IOException {
-        checkLimits(request, request.length());
-        final SegmentName name = SegmentName.of(request);
-        final SegmentHeader empty = SegmentHeader.empty(name, request.length());
-        if (empty.provision() == Provision.THICK) {
-            writes.reserve(RedoRecord.maxJournalBytes(Math.min(empty.thickBytes(), GUARANTEED_WRITE_BYTES)));
-        }
-        final SegmentHeader old = writes.access(name, () -> findHeader(name));
-        // A thick segment that has its space needs only a new header, which turns every block into a hole.
-        if (old == null || old.provision() == Provision.THIN || old.thickBytes() != empty.thickBytes()) {
-            if (old != null) {
-                delete(request);
-            }
-            writes.discardRecords(name);
-            thinUsage.set(name, 0);
-            directory.create(empty);
-        }
-        store(request, empty);
+        checkWrite(request);
+        SegmentLayout.checkLimit(SegmentName.of(request), 0, request.length());
+        changes.create(request);
     }
 
     @Override
     public void delete(final SegmentRequest request) throws IOException {
-        writes.delete(SegmentName.of(request));
-        thinUsage.set(SegmentName.of(request), 0);
+        changes.delete(SegmentName.of(request));
     }
 
     @Override
     public List<StoredSegment> list() throws IOException {
+        final Set<SegmentName> names = directory.names(SegmentDirectory.PROVISIONS);
+        thinUsage.forgetMissing(names);
         final List<StoredSegment> segments = new ArrayList<>();
-        for (final SegmentName name : directory.names(SegmentDirectory.PROVISIONS)) {
-            final SegmentHeader header = writes.access(name, () -> findHeader(name));
+        for (final SegmentName name : names) {
+            final SegmentHeader header = findHeader(name);
             // A header that is read while it is written looks damaged, so look again while nothing is written.
             final StoredSegment segment = header != null
                     ? new StoredSegment(name.extent(), name.chunk(), header.generation())
@@ -156,21 +175,6 @@ public final class FileStorage implements SegmentStorage, Closeable {
         }
     }
 
-    /** Writes on top of a given header, or else of the stored one. */
-    private void store(final SegmentRequest request, final @Nullable SegmentHeader base) throws IOException {
-        final SegmentName name = SegmentName.of(request);
-        final WritePlan plan = writes.access(name, () -> {
-            try (FileChannel file = openSegment(name, READ, WRITE)) {
-                return new WritePlan(file, base != null ? base : requireHeader(file, name), request);
-            }
-        });
-        // The space is taken now, even if the commit fails.
-        if (plan.header().provision() == Provision.THIN) {
-            thinUsage.set(name, plan.header().usedBytes());
-        }
-        writes.commit(plan.redoRecord());
-    }
-
     private @Nullable StoredSegment describe(final SegmentName name) throws IOException {
         try (FileChannel file = directory.open(name, READ)) {
             if (file == null) {
@@ -182,35 +186,14 @@ public final class FileStorage implements SegmentStorage, Closeable {
     }
 
     private @Nullable SegmentHeader findHeader(final SegmentName name) throws IOException {
-        try (FileChannel file = directory.open(name, READ)) {
-            return file == null ? null : SegmentHeader.read(file, name);
-        }
+        return writes.access(name, () -> directory.findHeader(name));
     }
 
-    private FileChannel openSegment(final SegmentName name, final OpenOption... options) throws IOException {
-        final FileChannel file = directory.open(name, options);
-        if (file == null) {
-            throw new IOException("there is no segment " + name + " in " + directory);
-        }
-        return file;
-    }
-
-    private static SegmentHeader requireHeader(final FileChannel file, final SegmentName name) throws IOException {
-        final SegmentHeader header = SegmentHeader.read(file, name);
-        if (header == null) {
-            throw new DamagedRangeException("the header of segment " + name + " is damaged");
-        }
-        return header;
-    }
-
-    private static void checkLimits(final SegmentRequest request, final long thickBytes) throws IOException {
+    private static void checkWrite(final SegmentRequest request) throws IOException {
         final int length = request.data().length;
         if (length > MAX_WRITE_BYTES) {
             throw new IOException("a write may have up to 1 GiB, found " + length + " bytes");
         }
-        if (Math.max(thickBytes, request.offset()) > SegmentLayout.MAX_SEGMENT_BYTES
-                || request.offset() + length > SegmentLayout.MAX_SEGMENT_BYTES) {
-            throw new IOException("segment " + SegmentName.of(request) + " would exceed the limit of 16 GiB");
-        }
+        SegmentLayout.checkLimit(SegmentName.of(request), request.offset(), length);
     }
 }

@@ -1,6 +1,7 @@
 package io.stowage.store;
 
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.stowage.codecs.Provision;
@@ -64,6 +65,22 @@ final class SegmentDirectory implements Closeable {
         return null;
     }
 
+    FileChannel openExisting(final SegmentName name, final OpenOption... options) throws IOException {
+        final FileChannel file = open(name, options);
+        if (file == null) {
+            throw new IOException("there is no segment " + name + " in " + root);
+        }
+        return file;
+    }
+
+    /** Returns null if the segment does not exist, or its header is damaged. */
+    @Nullable
+    SegmentHeader findHeader(final SegmentName name) throws IOException {
+        try (FileChannel file = open(name, READ)) {
+            return file == null ? null : SegmentHeader.read(file, name);
+        }
+    }
+
     /** Creates a file that has a segment's space, but no header yet. It replaces one without a valid header. */
     void create(final SegmentHeader empty) throws IOException {
         lock.verify();
@@ -77,7 +94,8 @@ final class SegmentDirectory implements Closeable {
         final long fileBytes = SegmentLayout.fileBytes(empty.thickBytes());
         try (FileChannel file = FileChannel.open(path, CREATE, WRITE)) {
             file.truncate(fileBytes);
-            Blocks.allocate(file, 0, fileBytes);
+            Blocks.allocate(file, 0, empty.allocatedBytes());
+            Blocks.allocate(file, SegmentLayout.HEADER_BYTES, fileBytes);
             file.force(true);
         } catch (final IOException failure) {
             try {

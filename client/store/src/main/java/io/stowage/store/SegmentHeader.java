@@ -2,6 +2,7 @@ package io.stowage.store;
 
 import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
 
+import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.codecs.Provision;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,31 +15,39 @@ import org.jspecify.annotations.Nullable;
  * The start of a segment's file. It has the checksum of each group's checksums, which ties every block to the generation.
  *
  * <pre>
- * | CRC32C: 4 | groups: 4 | extent: 8 | chunk: 4 | generation: 8 | thickBytes: 8 | end: 8 | each group: 4 + 2 |
+ * | CRC32C: 4 | groups: 4 | extent: 8 | chunk: 4 | generation: 8 | thickBytes: 8 | end: 8 | imported: 1 | each group: 4 + 2 |
  * </pre>
  *
  * @param thickBytes the size of a thick segment; 0 for a thin one.
  * @param end the offset behind the last byte that was ever written.
  */
-record SegmentHeader(SegmentName name, long generation, long thickBytes, long end, List<Group> groups) {
-    /** The default of the cluster setting {@code THIN_BLOCK_BYTES}. */
-    static final int THIN_BLOCK_BYTES = 256 << 10;
-
-    private static final int FIXED_BYTES = 44;
+record SegmentHeader(SegmentName name, long generation, long thickBytes, long end, Origin origin, List<Group> groups) {
+    private static final int FIXED_BYTES = 45;
     private static final int GROUP_BYTES = Integer.BYTES + Character.BYTES;
 
     /**
      * Describes a group of blocks.
      *
-     * @param checksum of the group's {@link Checksums}; {@link Checksums#HOLE} if it has none yet.
-     * @param thinBlocks has a bit for each of the group's 16 thin blocks, which is set once that has held data.
+     * @param checksum of the group's {@link Checksums}; or the entry of all its blocks, if those are holes with the same entry.
+     * @param thinBlocks has a bit for each of the group's 16 thin blocks, which is set while that may take space.
      */
     record Group(int checksum, char thinBlocks) {
-        static final Group EMPTY = new Group(Checksums.HOLE, (char) 0);
+        /** Returns whether the group's block of checksums is in use. */
+        boolean hasChecksums() {
+            return (checksum & ~Checksums.UNVERIFIED) != Checksums.HOLE;
+        }
     }
 
-    static SegmentHeader empty(final SegmentName name, final long thickBytes) {
-        return new SegmentHeader(name, 0, thickBytes, 0, List.of());
+    static SegmentHeader empty(final SegmentName name, final long thickBytes, final Origin origin) {
+        return new SegmentHeader(name, 0, thickBytes, 0, origin, List.of());
+    }
+
+    static SegmentHeader require(final FileChannel file, final SegmentName name) throws IOException {
+        final SegmentHeader header = read(file, name);
+        if (header == null) {
+            throw new DamagedRangeException("the header of segment " + name + " is damaged");
+        }
+        return header;
     }
 
     /** Returns null if the header is damaged, was never written, or belongs to another segment. */
@@ -59,40 +68,53 @@ record SegmentHeader(SegmentName name, long generation, long thickBytes, long en
                 bytes.getLong(),
                 bytes.getLong(),
                 bytes.getLong(),
+                bytes.get() == 0 ? Origin.WRITTEN : Origin.IMPORTED,
                 Stream.generate(() -> new Group(bytes.getInt(), bytes.getChar()))
                         .limit(count)
                         .toList());
     }
 
+    SegmentHeader with(final long newGeneration, final long newEnd, final List<Group> newGroups) {
+        return new SegmentHeader(name, newGeneration, thickBytes, newEnd, origin, newGroups);
+    }
+
     ByteBuffer encode() {
-        final ByteBuffer bytes = ByteBuffer.allocate(encodedBytes())
+        final ByteBuffer bytes = ByteBuffer.allocate(FIXED_BYTES + groups.size() * GROUP_BYTES)
                 .position(Integer.BYTES)
                 .putInt(groups.size())
                 .putLong(name.extent())
                 .putInt(name.chunk())
                 .putLong(generation)
                 .putLong(thickBytes)
-                .putLong(end);
+                .putLong(end)
+                .put((byte) (origin == Origin.WRITTEN ? 0 : 1));
         groups.forEach(group -> bytes.putInt(group.checksum).putChar(group.thinBlocks));
         return Blocks.seal(bytes);
     }
 
-    int encodedBytes() {
-        return FIXED_BYTES + groups.size() * GROUP_BYTES;
+    /** Returns the space that the file has for this header. That of a thick segment suffices for all its groups. */
+    long allocatedBytes() {
+        final long count = Math.max(groups.size(), Math.ceilDiv(thickBytes, SegmentLayout.GROUP_DATA_BYTES));
+        return Blocks.roundUp(FIXED_BYTES + count * GROUP_BYTES);
     }
 
     Group group(final int index) {
-        return index < groups.size() ? groups.get(index) : Group.EMPTY;
+        return index < groups.size() ? groups.get(index) : blankGroup();
+    }
+
+    /** Describes a group that was never written. */
+    Group blankGroup() {
+        return new Group(origin == Origin.WRITTEN ? Checksums.HOLE : Checksums.HOLE | Checksums.UNVERIFIED, (char) 0);
     }
 
     Provision provision() {
         return thickBytes > 0 ? Provision.THICK : Provision.THIN;
     }
 
-    /** Returns the size of the thin blocks that have held data. */
+    /** Returns the size of the thin blocks that may take space. */
     long usedBytes() {
         return groups.stream()
-                .mapToLong(group -> (long) Integer.bitCount(group.thinBlocks) * THIN_BLOCK_BYTES)
+                .mapToLong(group -> (long) Integer.bitCount(group.thinBlocks) * SegmentLayout.THIN_BLOCK_BYTES)
                 .sum();
     }
 }

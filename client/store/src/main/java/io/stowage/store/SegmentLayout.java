@@ -2,6 +2,8 @@ package io.stowage.store;
 
 import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
 
+import java.io.IOException;
+
 /**
  * The positions in a segment's file. Blocks and groups are numbered from 0.
  *
@@ -13,13 +15,30 @@ import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
 final class SegmentLayout {
     static final int HEADER_BYTES = 32 << 10;
     static final int BLOCKS_PER_GROUP = BLOCK_BYTES / Integer.BYTES;
+    static final int GROUP_DATA_BYTES = BLOCKS_PER_GROUP * BLOCK_BYTES;
+
+    /** The default of the cluster setting {@code THIN_BLOCK_BYTES}. */
+    static final int THIN_BLOCK_BYTES = 256 << 10;
+
+    static final int BLOCKS_PER_THIN_BLOCK = THIN_BLOCK_BYTES / BLOCK_BYTES;
 
     /** As many as fit into the header, rounded down. */
     static final int MAX_GROUPS = 4_096;
 
-    static final long MAX_SEGMENT_BYTES = (long) MAX_GROUPS * BLOCKS_PER_GROUP * BLOCK_BYTES;
+    static final long MAX_SEGMENT_BYTES = (long) MAX_GROUPS * GROUP_DATA_BYTES;
 
     private SegmentLayout() {}
+
+    static void checkLimit(final SegmentName name, final long offset, final long length) throws IOException {
+        if (offset > MAX_SEGMENT_BYTES - length) {
+            throw new IOException("segment " + name + " would exceed the limit of 16 GiB");
+        }
+    }
+
+    /** Returns the end of a range, or the end of the largest segment if that comes first. */
+    static long endOf(final long offset, final long length) {
+        return offset > MAX_SEGMENT_BYTES - length ? MAX_SEGMENT_BYTES : offset + length;
+    }
 
     static int blockAt(final long offset) {
         return (int) (offset / BLOCK_BYTES);
@@ -32,6 +51,15 @@ final class SegmentLayout {
 
     static int groupOf(final int block) {
         return block / BLOCKS_PER_GROUP;
+    }
+
+    static int groupAt(final long offset) {
+        return groupOf(blockAt(offset));
+    }
+
+    /** Returns the offset in the segment at which the next group begins. */
+    static long groupEnd(final long offset) {
+        return (groupAt(offset) + 1L) * GROUP_DATA_BYTES;
     }
 
     static long checksumsPosition(final int group) {

@@ -10,8 +10,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
-/** Reads one range of a segment, and verifies each of its blocks. */
+/** Reads one range of a segment, and checks each of its blocks. */
 final class SegmentReader {
     private final FileChannel file;
     private final SegmentHeader header;
@@ -32,6 +33,22 @@ final class SegmentReader {
     static byte[] read(final FileChannel file, final SegmentHeader header, final long offset, final long length)
             throws IOException {
         return new SegmentReader(file, header, offset, length).readAll();
+    }
+
+    /** Returns whether no block of the range is unverified. */
+    static boolean isVerified(final FileChannel file, final SegmentHeader header, final long from, final long to)
+            throws IOException {
+        if (header.origin() == Origin.WRITTEN) {
+            return true;
+        }
+        for (long at = from; at < to; at = SegmentLayout.groupEnd(at)) {
+            final Checksums checksums = Checksums.read(file, header, SegmentLayout.groupAt(at));
+            final int last = blockAt(Math.min(to, SegmentLayout.groupEnd(at)) - 1);
+            if (!IntStream.rangeClosed(blockAt(at), last).allMatch(checksums::isVerified)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private byte[] readAll() throws IOException {

@@ -40,8 +40,10 @@ class CrashTest {
                 Requests.create(0, thickBytes, 1, 3_900, bytes(400, 1)),
                 Requests.write(0, 2, 3_500, bytes(1_200, 2)),
                 Requests.write(0, 2, 4_000, bytes(200, 3)),
-                Requests.create(0, thickBytes, 3, 100, bytes(600, 4)),
-                Requests.create(0, StorageModel.SEGMENT_BYTES - thickBytes, 4, 0, bytes(600, 5)),
+                Requests.discard(0, 3, 4_050, 200),
+                Requests.discard(0, 4, 0, StorageModel.SEGMENT_BYTES),
+                Requests.create(0, thickBytes, 5, 100, bytes(600, 4)),
+                Requests.create(0, StorageModel.SEGMENT_BYTES - thickBytes, 6, 0, bytes(600, 5)),
                 Requests.delete(0))) {
             // Each request gets a journal without older records, so that it changes few sectors.
             disk.names.remove("/store-journal");
@@ -132,7 +134,7 @@ class CrashTest {
     private void resolve(final FileStorage storage, final SegmentRequest failed) throws IOException {
         final MemoryDisk.Hook hook = disk.hook;
         disk.hook = (_, _) -> {};
-        if (failed.operation() != Operation.WRITE) {
+        if (failed.operation() == Operation.CREATE || failed.operation() == Operation.DELETE) {
             model.apply(storage, failed);
         }
         model.adopt(storage);

@@ -90,7 +90,7 @@ class DamageTest {
 
     @Test
     void shouldHaveGenerationZeroAfterAFlipInAnyByteOfTheHeader() throws IOException {
-        for (int position = 0; position < 50; position++) {
+        for (int position = 0; position < 51; position++) {
             restore(secondFile);
             flip(position);
 

@@ -112,10 +112,10 @@ class DirectoryTest {
 
         final byte[] file = Files.readAllBytes(directory.resolve("thick/18@7"));
 
-        assertThat(HexFormat.of().formatHex(file, 0, 50))
-                .isEqualTo("234523aa" + "00000001" + "0000000000000012" + "00000007" + "0000000000000034"
-                        + "0000000000002000" + "0000000000001002" + "20b0e444" + "0001");
-        assertThat(HexFormat.of().formatHex(file, 32_768, 32_776)).isEqualTo("00000000" + "d5892706");
+        assertThat(HexFormat.of().formatHex(file, 0, 51))
+                .isEqualTo("21353bc1" + "00000001" + "0000000000000012" + "00000007" + "0000000000000034"
+                        + "0000000000002000" + "0000000000001002" + "00" + "069e9a41" + "0001");
+        assertThat(HexFormat.of().formatHex(file, 32_768, 32_776)).isEqualTo("00000000" + "55892706");
         assertThat(file).hasSize(32_768 + 3 * 4_096);
         assertThat(file[32_768 + 2 * 4_096 + 1]).isEqualTo((byte) 0x56);
     }

@@ -28,6 +28,10 @@ final class Requests {
         return request(Operation.WRITE, extent, generation, offset, 0, data);
     }
 
+    static SegmentRequest discard(final long extent, final long generation, final long offset, final long length) {
+        return request(Operation.DISCARD, extent, generation, offset, length, NO_DATA);
+    }
+
     static SegmentRequest read(final long extent, final long offset, final long length) {
         return request(Operation.READ, extent, 0, offset, length, NO_DATA);
     }

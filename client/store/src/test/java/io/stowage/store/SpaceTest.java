@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.faults.SmallDisk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,18 @@ class SpaceTest {
             assertThat(storage.thinUsedBytes()).isEqualTo(4 * THIN_BLOCK_BYTES);
             storage.delete(Requests.delete(2));
             storage.create(Requests.create(3, MIB, 2));
+            assertThat(storage.thinUsedBytes()).isEqualTo(THIN_BLOCK_BYTES);
+        }
+    }
+
+    @Test
+    void shouldStopCountingAFileThatHasVanished() throws IOException {
+        try (FileStorage storage = FileStorage.open(disk.root)) {
+            storage.create(Requests.create(1, 0, 1, 0, bytes(1, 1)));
+            storage.create(Requests.create(2, 0, 1, 0, bytes(1, 1)));
+            Files.delete(disk.root.resolve("thin/1@7"));
+
+            assertThat(storage.list()).hasSize(1);
             assertThat(storage.thinUsedBytes()).isEqualTo(THIN_BLOCK_BYTES);
         }
     }

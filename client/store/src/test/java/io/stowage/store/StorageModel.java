@@ -48,6 +48,11 @@ final class StorageModel {
             final int thickBytes = start(extent) == 0 && random.nextBoolean() ? SEGMENT_BYTES : 0;
             return Requests.create(extent, thickBytes, ++lastGeneration, start(extent) + offset, data);
         }
+        if (choice > 15) {
+            final boolean isWhole = choice == 16;
+            return Requests.discard(
+                    extent, ++lastGeneration, isWhole ? 0 : start(extent) + offset, isWhole ? 8 << 20 : data.length);
+        }
         // A repair keeps the generation.
         return Requests.write(extent, choice == 3 ? stored : ++lastGeneration, start(extent) + offset, data);
     }
@@ -56,21 +61,30 @@ final class StorageModel {
     void apply(final FileStorage storage, final SegmentRequest request) throws IOException {
         final long extent = request.extent();
         final List<Version> versions = versions(extent);
-        final Version base = request.operation() == Operation.WRITE ? versions.getFirst() : Version.ABSENT;
+        final Version base = request.operation() == Operation.WRITE || request.operation() == Operation.DISCARD
+                ? versions.getFirst()
+                : Version.ABSENT;
         final Version next = request.operation() == Operation.DELETE
                 ? Version.ABSENT
-                : new Version(
-                        request.generation(),
-                        ByteBuffer.allocate(SEGMENT_BYTES)
-                                .put(0, base.data, 0, SEGMENT_BYTES)
-                                .put((int) (request.offset() - start(extent)), request.data()));
+                : new Version(request.generation(), changed(base.data, request));
         versions.addAll(List.of(base, next));
         switch (request.operation()) {
             case CREATE -> storage.create(request);
             case DELETE -> storage.delete(request);
+            case DISCARD -> storage.discard(request);
             default -> storage.write(request);
         }
         allowed.put(extent, new ArrayList<>(List.of(next)));
+    }
+
+    private static ByteBuffer changed(final ByteBuffer base, final SegmentRequest request) {
+        final ByteBuffer data = ByteBuffer.allocate(SEGMENT_BYTES).put(0, base, 0, SEGMENT_BYTES);
+        final long offset = request.offset() - start(request.extent());
+        if (request.operation() != Operation.DISCARD) {
+            return data.put((int) offset, request.data());
+        }
+        final int from = Math.clamp(offset, 0, SEGMENT_BYTES);
+        return data.put(from, new byte[Math.clamp(offset + request.length(), 0, SEGMENT_BYTES) - from]);
     }
 
     void check(final FileStorage storage) throws IOException {
