@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
+      <artifactId>stowage-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
       <artifactId>stowage-sqlite</artifactId>
     </dependency>
     <dependency>

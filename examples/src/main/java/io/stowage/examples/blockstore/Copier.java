@@ -77,13 +77,11 @@ record Copier(
         return target.dataShards() > 0 ? ErasureCode.encode(data) : new byte[][] {data, data, data};
     }
 
+    /** Also sends the zeros at the end, because an earlier pass may have left data there. They take no space. */
     private CompletableFuture<?> write(final byte[][] blocks, final long offset, final int length) {
         return onEach(destinations, chunk -> {
-            final byte[] block = blocks[destinations.indexOf(chunk)];
-            final byte[] data = Layout.isThick(target) ? Arrays.copyOf(block, length) : block;
-            return data.length == 0
-                    ? CompletableFuture.allOf()
-                    : daemons.writeCopy("POST", this, chunk, offset, data, 0);
+            final byte[] data = Arrays.copyOf(blocks[destinations.indexOf(chunk)], length);
+            return daemons.writeCopy("POST", this, chunk, offset, data, 0);
         });
     }
 

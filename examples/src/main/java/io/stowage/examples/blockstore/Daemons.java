@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
  */
 final class Daemons implements SegmentTransport {
     private static final long TIMEOUT_SECONDS = 5;
+
+    /** A daemon writes all of a thick segment when it creates it. */
+    private static final long MIN_BYTES_PER_SECOND = 2 << 20;
 
     private static final int WRITE_QUORUM = 2;
 
@@ -55,18 +59,27 @@ final class Daemons implements SegmentTransport {
         private static final long serialVersionUID = 1L;
     }
 
+    /** Thrown when a range is damaged, or belongs to an old replica that has not been compared with the others. */
+    private static final class RepairNeededException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        RepairNeededException(final String message) {
+            super(message);
+        }
+    }
+
     /** Creates a client that calls {@code replyListener} after each reply to a request of the SDK. */
     Daemons(final int manager, final Runnable replyListener) {
         this.manager = manager;
         this.replyListener = replyListener;
     }
 
-    /** Returns the settings for the keeper, and for a rebuild of its table. */
-    Replicas.Context replicas() {
+    /** Returns the settings for the keeper, and for a rebuild of its table. {@link ShardDisks} calls the repairer. */
+    Replicas.Context replicas(final LongConsumer repairer) {
         return new Replicas.Context(this)
                 .writeQuorum(WRITE_QUORUM)
                 .timeoutNs(Waiter.TIMEOUT_NS)
-                .disks(replicas -> new ShardDisks(replicas, this));
+                .disks(replicas -> new ShardDisks(replicas, this, repairer));
     }
 
     @Override
@@ -137,16 +150,23 @@ final class Daemons implements SegmentTransport {
         return response.headers().firstValueAsLong("Generation").orElseThrow();
     }
 
-    CompletableFuture<?> write(final Chunk chunk, final ShardWrite turn, final int offset, final byte[] shard) {
+    /** Returns whether a {@link #read} has failed because its range needs a repair. */
+    static boolean needsRepair(final Throwable failure) {
+        return failure instanceof RepairNeededException
+                || (failure.getCause() != null && needsRepair(failure.getCause()));
+    }
+
+    CompletableFuture<?> write(
+            final Chunk chunk, final ShardWrite turn, final long generation, final int offset, final byte[] shard) {
         final Extent extent = turn.extent();
         return send(segment(chunk, extent.id(), extent.kind(), extent.indexOf(chunk.id()), turn.token())
                 .header("Offset", String.valueOf(offset))
                 .header("Generation", String.valueOf(extent.generation()))
-                .header("Next-Generation", String.valueOf(turn.generation()))
+                .header("Next-Generation", String.valueOf(generation))
                 .PUT(HttpRequest.BodyPublishers.ofByteArray(shard)));
     }
 
-    /** Creates (PUT) or writes (POST) the destination of a copy. A thick one is allocated as its blocks arrive. */
+    /** Creates (PUT) or writes (POST) the destination of a copy. */
     CompletableFuture<?> writeCopy(
             final String method,
             final Copier copy,
@@ -155,11 +175,15 @@ final class Daemons implements SegmentTransport {
             final byte[] data,
             final long generation) {
         final int index = copy.firstIndex() + copy.destinations().indexOf(chunk);
-        return send(segment(chunk, copy.extent().id(), copy.target(), index, copy.token())
+        final long thickBytes = method.equals("PUT") && Layout.isThick(copy.target())
+                ? copy.target().segmentBytes()
+                : 0;
+        final HttpRequest.Builder request = segment(chunk, copy.extent().id(), copy.target(), index, copy.token())
                 .header("Offset", String.valueOf(offset))
-                .header("Thick", Layout.isThick(copy.target()) ? "1" : "0")
+                .header("Thick", String.valueOf(thickBytes))
                 .header("Next-Generation", String.valueOf(generation))
-                .method(method, HttpRequest.BodyPublishers.ofByteArray(data)));
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(data));
+        return send(request, TIMEOUT_SECONDS + thickBytes / MIN_BYTES_PER_SECOND);
     }
 
     CompletableFuture<Map<Long, Integer>> shardIndexes(final Chunk chunk, final Tier tier) {
@@ -194,9 +218,13 @@ final class Daemons implements SegmentTransport {
     }
 
     private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request) {
+        return send(request, TIMEOUT_SECONDS);
+    }
+
+    private CompletableFuture<HttpResponse<byte[]>> send(final HttpRequest.Builder request, final long timeoutSeconds) {
         final var sent = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         return sent.copy()
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(timeoutSeconds, TimeUnit.SECONDS)
                 .whenComplete((_, failure) -> {
                     if (failure != null) {
                         Errors.haltIfOutOfMemory(failure);
@@ -212,6 +240,8 @@ final class Daemons implements SegmentTransport {
             case HttpURLConnection.HTTP_OK -> response;
             case HttpURLConnection.HTTP_CONFLICT -> throw new StaleException();
             case HttpURLConnection.HTTP_PRECON_FAILED -> throw new SupersededException();
+            case Http.UNPROCESSABLE_CONTENT ->
+                throw new RepairNeededException(text(response).strip());
             default -> throw new IllegalStateException(text(response).strip());
         };
     }

@@ -3,6 +3,7 @@ package io.stowage.examples.blockstore;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.stowage.client.StowageException;
+import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.FencedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +16,8 @@ import java.util.regex.Pattern;
 
 /** Runs the JDK's HTTP server for the volume service and the storage daemon. */
 final class Http {
+    static final int UNPROCESSABLE_CONTENT = 422;
+
     private static final Pattern HOST =
             Pattern.compile("(\\[[\\p{XDigit}:.]+]|([\\w.~!$&'()*+,;=-]|%\\p{XDigit}{2})*+)(:\\d*)?");
 
@@ -30,7 +33,7 @@ final class Http {
 
     /**
      * Starts a server. It responds with 400 to an invalid request, 409 to one that the current state does not allow,
-     * 412 to one that is fenced, and 500 after an I/O failure.
+     * 412 to one that is fenced, 422 to a read of damaged data, and 500 after an I/O failure.
      */
     static HttpServer serve(final String ip, final int port, final Handler handler) throws IOException {
         System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -49,6 +52,9 @@ final class Http {
             } catch (final FencedException fenced) {
                 status = HttpURLConnection.HTTP_PRECON_FAILED;
                 body = text(fenced.getMessage() + "\n");
+            } catch (final DamagedRangeException damaged) {
+                status = UNPROCESSABLE_CONTENT;
+                body = text(damaged.getMessage() + "\n");
             } catch (final Waiter.TableException failure) {
                 status = HttpURLConnection.HTTP_INTERNAL_ERROR;
                 body = text(failure.getMessage() + "\n");

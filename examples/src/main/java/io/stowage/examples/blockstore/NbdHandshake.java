@@ -28,8 +28,8 @@ final class NbdHandshake {
     private static final int EXPORT_PADDING_BYTES = 124;
     private static final int MAX_OPTION_BYTES = 1 << 20;
 
-    /** NBD's HAS_FLAGS and CAN_MULTI_CONN. Flush is not offered, because every write is durable before its reply. */
-    private static final short EXPORT_FLAGS = 1 | 256;
+    /** NBD's HAS_FLAGS, SEND_TRIM and CAN_MULTI_CONN. Flush is not offered, because every write is durable before its reply. */
+    private static final short EXPORT_FLAGS = 1 | 32 | 256;
 
     private final Volumes volumes;
     private final DataInputStream in;

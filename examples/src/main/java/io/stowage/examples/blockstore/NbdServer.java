@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
 import org.agrona.CloseHelper;
 
 /**
- * Serves one connection of the network block device (NBD) protocol: the {@link NbdHandshake}, then reads and writes
+ * Serves one connection of the network block device (NBD) protocol: the {@link NbdHandshake}, then reads, writes and trims
  * with NBD's simple replies. Each request has a thread of its own, so they overlap, and may end in any order.
  */
 final class NbdServer {
@@ -29,6 +29,7 @@ final class NbdServer {
     private static final int CMD_READ = 0;
     private static final int CMD_WRITE = 1;
     private static final int CMD_DISC = 2;
+    private static final int CMD_TRIM = 4;
     private static final int EIO = 5;
     private static final int EINVAL = 22;
     private static final int ENOSPC = 28;
@@ -90,12 +91,13 @@ final class NbdServer {
         final int command = in.readInt() & 0xFFFF;
         final long cookie = in.readLong();
         final long offset = in.readLong();
-        final int length = in.readInt();
-        final boolean isValid = command <= CMD_WRITE && length >= 0 && length <= MAX_BYTES;
+        final long length = Integer.toUnsignedLong(in.readInt());
+        final boolean hasData = command <= CMD_WRITE && length <= MAX_BYTES;
+        final boolean isValid = hasData || command == CMD_TRIM;
         if (magic != REQUEST_MAGIC || command == CMD_DISC || (command == CMD_WRITE && !isValid)) {
             return false;
         }
-        final int bytes = isValid ? length : 0;
+        final int bytes = hasData ? (int) length : 0;
         final int share = Math.clamp(bytes, WINDOW_BYTES / MAX_REQUESTS, WINDOW_BYTES);
         window.acquire(share);
         final byte[] data = new byte[bytes];
@@ -107,7 +109,7 @@ final class NbdServer {
             boolean isAnswered = false;
             try {
                 final int refusal = command == CMD_WRITE ? ENOSPC : EINVAL;
-                final int error = isInRange ? transfer(volume, command == CMD_WRITE, offset, data) : refusal;
+                final int error = isInRange ? execute(volume, command, offset, length, data) : refusal;
                 reply(cookie, error, command == CMD_READ && error == 0 ? data : new byte[0]);
                 isAnswered = true;
             } catch (final IOException | InterruptedException _) {
@@ -130,18 +132,20 @@ final class NbdServer {
         out.flush();
     }
 
-    /** Reads or writes the range one extent at a time. Returns 0 or an NBD error code. */
-    private int transfer(final Volume volume, final boolean isWrite, final long offset, final byte[] data)
+    /** Carries out a command, one extent at a time. Returns 0 or an NBD error code. */
+    private int execute(final Volume volume, final int command, final long offset, final long length, final byte[] data)
             throws IOException, InterruptedException {
         try {
-            for (int done = 0, piece; done < data.length; done += piece) {
+            for (long done = 0; done < length; ) {
                 final long at = offset + done;
-                piece = (int) Math.min(data.length - done, Volume.EXTENT_BYTES - at % Volume.EXTENT_BYTES);
-                if (isWrite) {
-                    volumes.write(volume, at, Arrays.copyOfRange(data, done, done + piece));
-                } else {
-                    System.arraycopy(volumes.read(volume, at, piece), 0, data, done, piece);
+                final int piece = (int) Math.min(length - done, Volume.EXTENT_BYTES - at % Volume.EXTENT_BYTES);
+                switch (command) {
+                    case CMD_TRIM -> volumes.discard(volume, at, piece);
+                    case CMD_WRITE ->
+                        volumes.write(volume, at, Arrays.copyOfRange(data, (int) done, (int) done + piece));
+                    default -> System.arraycopy(volumes.read(volume, at, piece), 0, data, (int) done, piece);
                 }
+                done += piece;
             }
             return 0;
         } catch (final StowageException | IOException | UncheckedIOException failure) {

@@ -11,9 +11,14 @@ import io.stowage.codecs.Tier;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
-/** Adds the copies and conversions of erasure-coded extents to the SDK's disks. A store with only replicas needs none. */
-record ShardDisks(TieredDisks replicas, Daemons daemons) implements TieredDisks {
+/**
+ * Adds the copies and conversions of erasure-coded extents to the SDK's disks. A store with only replicas needs none.
+ *
+ * @param repairer gets the ID of an extent whose source needs a repair, before the keeper tries again. It must not block.
+ */
+record ShardDisks(TieredDisks replicas, Daemons daemons, LongConsumer repairer) implements TieredDisks {
     @Override
     public CompletableFuture<Long> copy(final Copy copy) {
         final Extent extent = copy.extent();
@@ -21,9 +26,9 @@ record ShardDisks(TieredDisks replicas, Daemons daemons) implements TieredDisks 
             return replicas.copy(copy);
         }
         final List<Chunk> to = List.of(copy.destination());
-        return copy.inBlocks(
-                Copier.BLOCK_BYTES,
-                new Copier(daemons, copy.token(), extent, copy.sources(), extent.kind(), to, copy.index()));
+        final Copier copier =
+                new Copier(daemons, copy.token(), extent, copy.sources(), extent.kind(), to, copy.index());
+        return repairIfNeeded(extent, copy.inBlocks(Copier.BLOCK_BYTES, copier));
     }
 
     @Override
@@ -34,8 +39,17 @@ record ShardDisks(TieredDisks replicas, Daemons daemons) implements TieredDisks 
         }
         final List<Chunk> from = conversion.sources().subList(0, extent.kind().needed());
         final List<Chunk> to = conversion.destinations();
-        return conversion.inBlocks(
-                Copier.BLOCK_BYTES, new Copier(daemons, conversion.token(), extent, from, conversion.target(), to, 0));
+        final Copier copier = new Copier(daemons, conversion.token(), extent, from, conversion.target(), to, 0);
+        return repairIfNeeded(extent, conversion.inBlocks(Copier.BLOCK_BYTES, copier));
+    }
+
+    private CompletableFuture<Long> repairIfNeeded(final Extent extent, final CompletableFuture<Long> copy) {
+        final var _ = copy.whenComplete((_, failure) -> {
+            if (failure != null && Daemons.needsRepair(failure)) {
+                repairer.accept(extent.id());
+            }
+        });
+        return copy;
     }
 
     @Override

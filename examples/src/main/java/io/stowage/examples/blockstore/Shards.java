@@ -8,6 +8,7 @@ import io.stowage.client.keeper.ExtentKeeper;
 import io.stowage.client.keeper.ShardWrite;
 import io.stowage.client.sql.SqlExtentTable;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -68,7 +69,7 @@ record Shards(SqlExtentTable table, Daemons daemons, ExtentKeeper keeper, Waiter
         final int shardBytes = (sectorEnd(offset + length) - from) / 2;
         final Map<Integer, byte[]> shards = new HashMap<>();
         for (final Chunk chunk : chunks(extent)) {
-            final var response = daemons.read(chunk, extent, from / 2, shardBytes, turn.token());
+            final var response = readShard(chunk, turn, from / 2, shardBytes);
             if (!succeeds(response, extent, chunk)) {
                 continue;
             }
@@ -84,11 +85,24 @@ record Shards(SqlExtentTable table, Daemons daemons, ExtentKeeper keeper, Waiter
         return null;
     }
 
+    /** If the shard is damaged, repairs the range and reads once more. */
+    private CompletableFuture<HttpResponse<byte[]>> readShard(
+            final Chunk chunk, final ShardWrite turn, final int offset, final int length) {
+        final var response = daemons.read(chunk, turn.extent(), offset, length, turn.token());
+        if (!response.handle((_, failure) -> failure != null && Daemons.needsRepair(failure))
+                .join()) {
+            return response;
+        }
+        new ShardRepair(daemons, turn, chunks(turn.extent())).run(offset, length);
+        return daemons.read(chunk, turn.extent(), offset, length, turn.token());
+    }
+
     private boolean write(final ShardWrite turn, final int offset, final byte[][] shards) throws IOException {
         final Extent extent = turn.extent();
         final Map<Chunk, CompletableFuture<?>> writes = new HashMap<>();
         for (final Chunk chunk : chunks(extent)) {
-            writes.put(chunk, daemons.write(chunk, turn, offset, shards[extent.indexOf(chunk.id())]));
+            writes.put(
+                    chunk, daemons.write(chunk, turn, turn.generation(), offset, shards[extent.indexOf(chunk.id())]));
         }
         final List<Integer> missed = new ArrayList<>(extent.currentChunks());
         writes.forEach((chunk, write) -> {

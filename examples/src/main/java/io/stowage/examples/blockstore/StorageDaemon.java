@@ -15,27 +15,26 @@ import java.nio.file.Path;
  * The storage daemon of one disk. It registers with Stowage as a chunk, and serves segments to the volume service over
  * HTTP ({@link SegmentRequests}). It is unaware of replication.
  *
- * <p>{@code -DfastTier=SIZE} adds a PERFORMANCE tier in the subdirectory {@code fast}. A disk stays in the pool
- * in which it first registers.
+ * <p>{@code -DfastTier=SIZE} adds a PERFORMANCE tier. A disk stays in the pool in which it first registers.
  */
 public final class StorageDaemon implements AutoCloseable {
-    private final Path directory;
-    private final SegmentFiles capacityFiles;
-    private final SegmentFiles fastFiles;
-    private final ChunkDirectory disk;
+    private final Disk disk;
+    private final ChunkDirectory measurements;
     private final int chunk;
     private final ChunkClient client;
     private final HttpServer http;
+    private final Migration migration;
 
     StorageDaemon(final String fastSize, final String... args) throws IOException {
-        directory = Path.of(args[2]);
-        capacityFiles = new SegmentFiles(directory);
-        fastFiles = new SegmentFiles(directory.resolve("fast"));
-        disk = new ChunkDirectory(directory).offer(Tier.CAPACITY, Volume.parseSize(args[3]), capacityFiles::thinBytes);
+        final Path directory = Path.of(args[2]);
+        disk = new Disk(directory);
+        measurements = new ChunkDirectory(directory)
+                .offer(Tier.CAPACITY, Volume.parseSize(args[3]), () -> disk.thinBytes(Tier.CAPACITY));
         if (!fastSize.isEmpty()) {
-            disk.offer(Tier.PERFORMANCE, Volume.parseSize(fastSize), fastFiles::thinBytes);
+            measurements.offer(Tier.PERFORMANCE, Volume.parseSize(fastSize), () -> disk.thinBytes(Tier.PERFORMANCE));
         }
-        disk.awaitDisk();
+        measurements.awaitDisk();
+        disk.openExisting();
         final int port = Integer.parseInt(args[6]);
         final String rack = args.length > 7 ? args[7] : "rack-1";
         final String pool = args.length > 8 ? args[8] : "";
@@ -46,7 +45,9 @@ public final class StorageDaemon implements AutoCloseable {
                         .withPool(pool))
                 .directory(directory));
         chunk = client.chunk();
-        http = Http.serve(args[5], port, new SegmentRequests(client, directory, capacityFiles, fastFiles));
+        http = Http.serve(args[5], port, new SegmentRequests(client, disk));
+        // Only now is it certain that no old daemon still serves this disk.
+        migration = new Migration(disk, client);
         System.out.println("chunk " + chunk + " serves " + directory);
     }
 
@@ -68,9 +69,13 @@ public final class StorageDaemon implements AutoCloseable {
         System.exit(1);
     }
 
+    Disk disk() {
+        return disk;
+    }
+
     void keepAlive() throws InterruptedException {
         while (client.state() != ChunkState.STOPPED && !client.isDiskGoneTold()) {
-            disk.poll(client);
+            measurements.poll(client);
             client.poll();
             Thread.sleep(50);
         }
@@ -80,7 +85,9 @@ public final class StorageDaemon implements AutoCloseable {
     @Override
     public void close() {
         http.stop(0);
+        migration.close();
         client.close();
+        measurements.close();
         disk.close();
     }
 }

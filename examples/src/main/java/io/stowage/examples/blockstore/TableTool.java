@@ -105,7 +105,7 @@ public final class TableTool {
                             row.chunk(), row.ip(), row.port(), row.health(), row.adminState(), row.isolation()))
                     .forEach(chunk -> copies.put(chunk.id(), daemons.catalog(chunk)));
             final Catalog catalog = draftCatalog(table, copies.values());
-            final RebuildPlan plan = new TableRebuild(table, daemons.replicas(), (extent, tier) -> {
+            final RebuildPlan plan = new TableRebuild(table, daemons.replicas(_ -> {}), (extent, tier) -> {
                         final ExtentPolicy policy = catalog.policy(Volume.volumeOf(extent));
                         return tier == Tier.CAPACITY ? policy.capacity() : policy.performance();
                     })

@@ -34,6 +34,11 @@ record Volume(long id, String name, long bytes, VolumeType type, int pool) {
         return extent >> INDEX_BITS;
     }
 
+    /** Returns where an extent begins in its volume. */
+    static long offsetOf(final long extent) {
+        return (extent & ((1L << INDEX_BITS) - 1)) * EXTENT_BYTES;
+    }
+
     static long parseSize(final String text) {
         final Matcher size = SIZE.matcher(text.strip().toUpperCase(Locale.ROOT));
         if (!size.matches()) {

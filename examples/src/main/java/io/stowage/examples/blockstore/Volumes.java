@@ -70,7 +70,7 @@ final class Volumes implements AutoCloseable {
         this.table = table.policies(extent -> catalog.policy(Volume.volumeOf(extent.id())));
         final Daemons daemons = new Daemons(session.senderId(), waiter::wake);
         mirror = new MetadataMirror(table, daemons);
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, daemons.replicas())
+        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, daemons.replicas(this::startRepair))
                 .asyncTableChanges(true)
                 .chunkListener(chunk -> {
                     chunks.add(chunk.id());
@@ -317,6 +317,38 @@ final class Volumes implements AutoCloseable {
                 // A failed allocation is retried, because a guest's file system copes with a delay, but not an error.
             }
         }
+    }
+
+    /**
+     * Discards a range of a volume that lies within one extent. Replicas then read as zeros there, and thin ones free the
+     * space. An erasure-coded extent keeps its data, which NBD's trim allows.
+     */
+    void discard(final Volume volume, final long offset, final int length) throws IOException {
+        final Extent extent = extent(volume, offset);
+        try {
+            if (extent != null && !Shards.isCoded(extent)) {
+                waiter.request(() -> keeper.replicas().discard(extent.id(), offset % Volume.EXTENT_BYTES, length));
+            }
+        } catch (final UnsupportedOperationException _) {
+            // The extent was converted while the request waited.
+        }
+    }
+
+    /** Reads an extent on another thread. That heals the damage that it finds, and has old replicas compared. */
+    private void startRepair(final long id) {
+        Thread.startVirtualThread(() -> {
+            try {
+                for (final Volume volume : all().values()) {
+                    for (int at = 0;
+                            volume.id() == Volume.volumeOf(id) && at < Volume.EXTENT_BYTES;
+                            at += Copier.BLOCK_BYTES) {
+                        final var _ = read(volume, Volume.offsetOf(id) + at, Copier.BLOCK_BYTES);
+                    }
+                }
+            } catch (final IOException | InterruptedException failure) {
+                Errors.report(failure);
+            }
+        });
     }
 
     private synchronized Extent allocatedExtent(final Volume volume, final long offset, final long startNs)

@@ -3,7 +3,7 @@
  * it.
  *
  * <pre>
- *  fio, qemu --NBD--&gt; NbdServer --&gt; Volumes --&gt; Replicas --&gt; Daemons --HTTP--&gt; StorageDaemon --&gt; SegmentServer --&gt; SegmentFiles
+ *  fio, qemu --NBD--&gt; NbdServer --&gt; Volumes --&gt; Replicas --&gt; Daemons --HTTP--&gt; StorageDaemon --&gt; SegmentServer --&gt; FileStorage
  *                                   |      |                                         |
  *                        SqlExtentTable   ExtentKeeper --------&gt; Stowage &lt;------ ChunkClient
  * </pre>
@@ -13,8 +13,9 @@
  * reads and writes the replicas, and does all repair and cleanup. {@code Waiter} lets a request wait for it without
  * holding up the others. The store's ports have no authentication, so the script binds them to loopback only.
  *
- * <p>Tiered volumes add four classes, which you can skip at first: {@code Shards}, {@code ShardDisks}, {@code Copier}
- * and {@code ErasureCode}. Recovery of a lost table adds {@code MetadataMirror} and {@code TableTool}.
+ * <p>You can skip the rest at first. Tiered volumes add the classes with {@code Shard} in their names, {@code Copier},
+ * {@code ErasureCode} and {@code SegmentVersion}. Recovery of a lost table adds {@code MetadataMirror} and
+ * {@code TableTool}. The disks of earlier releases add {@code Migration}, {@code MigratingStorage} and {@code OldSegments}.
  */
 @NullMarked
 package io.stowage.examples.blockstore;

@@ -71,6 +71,20 @@ class NbdServerTest {
                 .isEmpty();
     }
 
+    /** The trim covers a part of one extent, all of the next, and one that is not allocated. */
+    @Test
+    void shouldZeroAndFreeATrimmedRange() throws IOException {
+        final String uri = "nbd://127.0.0.1:" + listener.getLocalPort() + "/disk";
+        assertThat(run("qemu-io", "-f", "raw", "-c", "write -q -P 9 0 8m", uri)).isEmpty();
+        final long writtenBytes = store.thinBytes();
+
+        assertThat(run("qemu-io", "-f", "raw", "-c", "discard -q 1m 11m", uri)).isEmpty();
+
+        assertThat(run("qemu-io", "-f", "raw", "-c", "read -q -P 9 0 1m", "-c", "read -q -P 0 1m 11m", uri))
+                .isEmpty();
+        assertThat(writtenBytes - store.thinBytes()).as("three replicas").isEqualTo(3 * (7 << 20));
+    }
+
     @Test
     void shouldAcknowledgeAbortAndClose() throws IOException {
         try (Client client = new Client(1)) {

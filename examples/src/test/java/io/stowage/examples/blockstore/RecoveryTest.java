@@ -1,5 +1,6 @@
 package io.stowage.examples.blockstore;
 
+import static io.stowage.examples.blockstore.SegmentVersion.NO_SHARD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,6 @@ import io.stowage.sqlite.SqliteExtentTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,22 +43,18 @@ class RecoveryTest {
         final Volume coded = written("coded", VolumeType.TIERED);
         final Volume forgotten = written("forgotten", VolumeType.THIN);
         store.volumes().close();
-        final List<byte[]> indexed = segments(coded);
-        for (int disk = 1; disk <= DISKS; disk++) {
-            final byte[] old = indexed.get(disk - 1).clone();
-            old[0] = 0;
-            Files.write(file(disk, coded), old);
-            Files.delete(store.disk(disk).resolve("catalog-1"));
-        }
+        final List<SegmentVersion> indexed = versions(coded);
+        removeIndexesAndCatalogs(coded);
         try (SqliteExtentTable table = SqliteExtentTable.openExisting(store.table())) {
             table.setProperty("volume." + forgotten.id(), null);
         }
 
         assertThat(store.restart().read(coded, 0, DATA.length)).isEqualTo(DATA);
-        while (segments(coded).stream().anyMatch(bytes -> bytes[0] == 0)) {
+        while (versions(coded).stream().anyMatch(version -> version.shard() == NO_SHARD)) {
             poll();
         }
-        assertThat(segments(coded)).containsExactlyElementsOf(indexed);
+        assertThat(versions(coded)).containsExactlyElementsOf(indexed);
+        assertThat(store.volumes().read(coded, 0, DATA.length)).isEqualTo(DATA);
         store.volumes().delete(written("deleted", VolumeType.THIN).name());
         store.volumes().close();
         try (SqliteExtentTable table = SqliteExtentTable.openExisting(store.table())) {
@@ -90,12 +86,7 @@ class RecoveryTest {
             }
         }
         store.volumes().close();
-        for (int disk = 1; disk <= DISKS; disk++) {
-            final byte[] withoutIndex = Files.readAllBytes(file(disk, coded));
-            withoutIndex[0] = 0;
-            Files.write(file(disk, coded), withoutIndex);
-            Files.delete(store.disk(disk).resolve("catalog-1"));
-        }
+        removeIndexesAndCatalogs(coded);
         IoUtil.delete(store.table().toFile(), false);
         final String wrongType = coded.id() + "/coded/1M/thin";
 
@@ -116,13 +107,12 @@ class RecoveryTest {
         final Volume intact = written("intact", VolumeType.THIN);
         final Volume gone = written("gone", VolumeType.THIN);
         store.volumes().close();
-        final byte[] older = segments(outdated).getFirst();
-        ByteBuffer.wrap(older).putLong(1);
-        for (int disk = 1; disk <= DISKS; disk++) {
-            Files.delete(file(disk, gone));
-            Files.delete(file(disk, outdated));
+        store.setVersion(1, outdated.extentAt(0), new SegmentVersion(1, NO_SHARD));
+        Files.delete(store.thinFile(1, gone.extentAt(0)));
+        for (int disk = 2; disk <= DISKS; disk++) {
+            Files.delete(store.thinFile(disk, gone.extentAt(0)));
+            Files.delete(store.thinFile(disk, outdated.extentAt(0)));
         }
-        Files.write(file(1, outdated), older);
 
         assertThat(rebuild("--apply")).contains("missing: 2");
         final Volumes volumes = store.restart();
@@ -143,7 +133,10 @@ class RecoveryTest {
         store.volumes().write(volume, 1, DATA);
 
         assertThat(store.volumes().describe()).doesNotContain("stale extents");
-        assertThat(segments(volume)).containsOnly(segments(volume).getFirst());
+        assertThat(versions(volume)).containsOnly(versions(volume).getFirst());
+        for (int disk = 1; disk <= DISKS; disk++) {
+            assertThat(store.content(disk, volume.extentAt(0), 1 + DATA.length)).endsWith(DATA);
+        }
     }
 
     @Test
@@ -207,15 +200,21 @@ class RecoveryTest {
         return output.toString(StandardCharsets.UTF_8);
     }
 
-    private List<byte[]> segments(final Volume volume) throws IOException {
-        final List<byte[]> contents = new ArrayList<>();
+    /** Leaves what a release before 0.6 had stored. */
+    private void removeIndexesAndCatalogs(final Volume volume) throws IOException {
+        final long extent = volume.extentAt(0);
         for (int disk = 1; disk <= DISKS; disk++) {
-            contents.add(Files.readAllBytes(file(disk, volume)));
+            store.setVersion(
+                    disk, extent, new SegmentVersion(store.version(disk, extent).generation(), NO_SHARD));
+            Files.delete(store.disk(disk).resolve("catalog-1"));
         }
-        return contents;
     }
 
-    private Path file(final int disk, final Volume volume) {
-        return store.disk(disk).resolve("thin/1-" + disk + "-" + volume.extentAt(0));
+    private List<SegmentVersion> versions(final Volume volume) throws IOException {
+        final List<SegmentVersion> versions = new ArrayList<>();
+        for (int disk = 1; disk <= DISKS; disk++) {
+            versions.add(store.version(disk, volume.extentAt(0)));
+        }
+        return versions;
     }
 }

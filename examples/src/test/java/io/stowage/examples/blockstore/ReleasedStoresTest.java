@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.KeeperStatus;
+import io.stowage.codecs.Tier;
 import io.stowage.sqlite.SqliteExtentTable;
+import io.stowage.store.FileStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +49,7 @@ class ReleasedStoresTest {
         final Map<String, byte[]> contents = contents();
         final String fastSize = contents.containsKey("tiered") ? "64M" : "";
         try (LocalStore store = new LocalStore(directory, DISKS, "2G", fastSize)) {
+            awaitMigration();
             assertServed(store.volumes(), contents);
 
             // when
@@ -77,14 +80,28 @@ class ReleasedStoresTest {
         }
     }
 
+    /** Nobody has to read or write a segment for that. */
+    private void awaitMigration() throws IOException, InterruptedException {
+        for (int disk = 1; disk <= DISKS; disk++) {
+            for (final Tier tier : List.of(Tier.CAPACITY, Tier.PERFORMANCE)) {
+                while (!new OldSegments(directory.resolve("disk" + disk), tier)
+                        .list()
+                        .isEmpty()) {
+                    Thread.sleep(10);
+                }
+            }
+        }
+    }
+
     /** A read uses only two shards, so it would not notice that the third cannot replace either. */
     private void assertShardsAgree(final Extent extent) throws IOException {
         final int length = Volume.EXTENT_BYTES / 2;
         final byte[][] shards = new byte[SEGMENTS_PER_EXTENT][];
         for (final int chunk : extent.currentChunks()) {
-            final SegmentFiles files = new SegmentFiles(directory.resolve("disk" + chunk));
-            final String name = new ManagerSegments(files, 1).name(chunk, extent.id());
-            shards[extent.indexOf(chunk)] = Arrays.copyOf(files.read(name, 0, length), length);
+            try (FileStorage storage = FileStorage.open(directory.resolve("disk" + chunk + "/manager-1/capacity"))) {
+                final SegmentAddress shard = new SegmentAddress(1, chunk, Tier.CAPACITY, extent.id());
+                shards[extent.indexOf(chunk)] = Arrays.copyOf(storage.read(shard.read(0, length)), length);
+            }
         }
         final byte[] data = ErasureCode.decode(Map.of(0, shards[0], 1, shards[1]));
         assertThat(Arrays.deepEquals(ErasureCode.encode(data), shards))

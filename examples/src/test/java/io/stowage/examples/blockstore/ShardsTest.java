@@ -1,17 +1,22 @@
 package io.stowage.examples.blockstore;
 
+import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.client.StowageException;
+import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.KeeperStatus;
+import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.codecs.Tier;
+import io.stowage.sqlite.SqliteExtentTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +38,11 @@ class ShardsTest {
                     .isInstanceOf(StowageException.class);
             final Volume volume = volumes.create("coded", BYTES, VolumeType.TIERED);
             writeAndRead(volumes, volume);
-            assertThat(Files.size(shard(store, 1).getFirst())).isLessThan(BYTES * 2 / 3);
+            final long extent = volume.extentAt(0);
+            assertThat(store.content(1, extent, BYTES)).endsWith(new byte[BYTES / 3]);
 
             for (int disk = 1; disk <= 3; disk++) {
-                Files.delete(shard(store, disk).getFirst());
+                Files.delete(store.thinFile(disk, extent));
                 assertThat(volumes.read(volume, 0, BYTES)).isEqualTo(expected);
                 writeAndRead(volumes, volume);
                 while (!volumes.describe().contains(KeeperStatus.SETTLED.toString())) {
@@ -46,8 +52,68 @@ class ShardsTest {
                             .isEqualTo(page.contains("stale=1"));
                     assertThat(volumes.read(volume, 0, BYTES)).isEqualTo(expected);
                 }
-                assertThat(shard(store, disk)).hasSize(1);
+                assertThat(store.thinFile(disk, extent)).exists();
             }
+        }
+    }
+
+    @Test
+    void shouldRepairShardsThatEachHaveAnotherDamagedBlock(@TempDir final Path directory)
+            throws IOException, InterruptedException {
+        try (LocalStore store = new LocalStore(directory, 3, "1G")) {
+            final Volume volume = store.volumes().create("coded", BYTES, VolumeType.TIERED);
+            final long extent = volume.extentAt(0);
+            random.nextBytes(expected);
+            store.volumes().write(volume, 0, expected);
+            for (int disk = 1; disk <= 3; disk++) {
+                store.damage(disk, extent, (disk - 1) * BLOCK_BYTES + 5);
+            }
+
+            assertThat(store.volumes().read(volume, 0, BYTES)).isEqualTo(expected);
+
+            for (int disk = 1; disk <= 3; disk++) {
+                assertThat(store.content(disk, extent, BYTES))
+                        .isEqualTo(Arrays.copyOf(
+                                ErasureCode.encode(expected)[
+                                        store.version(disk, extent).shard()],
+                                BYTES));
+            }
+        }
+    }
+
+    /** A read omits the zeros at its end, so the second pass gets less from its source than the first. */
+    @Test
+    void shouldOverwriteABlockThatHasBecomeZerosDuringItsConversion(@TempDir final Path directory)
+            throws IOException, InterruptedException {
+        try (LocalStore store = new LocalStore(directory, 3, "1G", "64M")) {
+            final Volume volume = store.volumes().create("pinned", BYTES, VolumeType.PINNED);
+            random.nextBytes(expected);
+            store.volumes().write(volume, 0, expected);
+            store.volumes().close();
+            final Copier copier = conversionIntoShards(store, volume.extentAt(0));
+            copier.create().join();
+            copier.copyBlock(0, Copier.BLOCK_BYTES).join();
+            assertThat(store.content(1, volume.extentAt(0), 256)).isEqualTo(Arrays.copyOf(expected, 256));
+
+            store.write(new SegmentAddress(1, 1, Tier.PERFORMANCE, volume.extentAt(0)), new byte[BYTES]);
+            copier.copyBlock(0, Copier.BLOCK_BYTES).join();
+
+            assertThat(store.content(1, volume.extentAt(0), BYTES)).containsOnly(0);
+        }
+    }
+
+    private static Copier conversionIntoShards(final LocalStore store, final long id) throws IOException {
+        final long epoch =
+                store.send(Operation.FENCE, 1, FencingToken.NONE).join().epoch();
+        try (SqliteExtentTable table = SqliteExtentTable.openExisting(store.table())) {
+            return new Copier(
+                    new Daemons(1, () -> {}),
+                    new FencingToken(epoch + 1, 1),
+                    Objects.requireNonNull(table.extent(id)),
+                    List.of(store.chunk(1)),
+                    Layout.CODED.kind,
+                    List.of(store.chunk(1), store.chunk(2), store.chunk(3)),
+                    0);
         }
     }
 
@@ -61,12 +127,6 @@ class ShardsTest {
 
             final int from = random.nextInt(offset + 1);
             assertThat(volumes.read(volume, from, BYTES - from)).isEqualTo(Arrays.copyOfRange(expected, from, BYTES));
-        }
-    }
-
-    private static List<Path> shard(final LocalStore store, final int disk) throws IOException {
-        try (Stream<Path> files = Files.list(store.disk(disk).resolve("thin"))) {
-            return files.toList();
         }
     }
 }

@@ -90,7 +90,7 @@ class StorageDaemonTest {
             for (final String method : List.of("PUT", "GET", "DELETE")) {
                 assertThat(accepts(store, method, 2)).as(method).isFalse();
             }
-            assertThat(store.disk(1).resolve("thin")).doesNotExist();
+            assertThat(store.disk(1).resolve("manager-2")).doesNotExist();
         }
     }
 
@@ -109,7 +109,7 @@ class StorageDaemonTest {
             for (final String method : List.of("PUT", "GET", "DELETE")) {
                 assertThat(accepts(store, method, 2)).as(method).isFalse();
             }
-            assertThat(store.disk(1).resolve("thin/2-1-1")).exists();
+            assertThat(store.disk(1).resolve("manager-2/capacity/thin/1@1")).exists();
             assertThat(store.daemonLoop(1)).succeedsWithin(Duration.ofMinutes(1));
             assertThat(ChunkIdentity.read(store.disk(1))).isEqualTo(foreign);
         }

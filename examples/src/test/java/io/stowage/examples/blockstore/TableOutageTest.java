@@ -92,7 +92,7 @@ class TableOutageTest {
         final int chunk = extent.currentChunks().getFirst();
 
         table.stall();
-        Files.delete(store.disk(chunk).resolve("thin/" + MANAGER + "-" + chunk + "-" + extent.id()));
+        Files.delete(store.disk(chunk).resolve("manager-" + MANAGER + "/capacity/thin/" + extent.id() + "@" + chunk));
         final Future<?> write = waitingWrite(degraded, 100);
         assertThat(volumes.read(degraded, 0, DATA.length)).isEqualTo(DATA);
         assertOthersAreServedBefore(write);

@@ -21,7 +21,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,14 +42,13 @@ import tools.jackson.databind.JsonNode;
 public final class BlockStore implements AutoCloseable {
     static final int DISKS = 6;
 
-    /** The directory of a daemon's PERFORMANCE tier. */
-    static final String FAST = "fast/thick";
+    /** The directory of a daemon's PERFORMANCE tier, relative to that of its CAPACITY tier. */
+    static final String FAST = "../fast/thick";
 
     private static final String PACKAGE = "io.stowage.examples.blockstore.";
 
     private static final int REPLICAS = 3;
     private static final long EXTENT_BYTES = 4 << 20;
-    private static final long THIN_BLOCK_BYTES = 256 << 10;
 
     /** The storage daemon of a node that has one disk. */
     public static final class Daemon {
@@ -97,10 +95,14 @@ public final class BlockStore implements AutoCloseable {
             process.kill();
         }
 
+        /** Returns the segment files in some of {@code thin}, {@code thick} and {@link #FAST}. */
         public List<File> files(final String... subdirectories) {
             return Stream.of(subdirectories)
-                    .map(subdirectory ->
-                            directory.resolve(subdirectory).toFile().listFiles())
+                    .map(subdirectory -> directory
+                            .resolve("manager-1/capacity", subdirectory)
+                            .normalize()
+                            .toFile()
+                            .listFiles())
                     .filter(Objects::nonNull)
                     .flatMap(Stream::of)
                     .toList();
@@ -417,28 +419,24 @@ public final class BlockStore implements AutoCloseable {
         return daemons.stream()
                 .flatMap(daemon -> daemon.files("thin", "thick", FAST).stream())
                 .collect(Collectors.groupingBy(
-                        file -> file.getName().substring(file.getName().lastIndexOf('-') + 1),
-                        TreeMap::new,
-                        Collectors.toList()));
+                        file -> String.valueOf(new SegmentFile(file).extent()), TreeMap::new, Collectors.toList()));
     }
 
     String poolOf(final File segment) {
+        return daemonOf(segment).pool();
+    }
+
+    Daemon daemonOf(final File segment) {
         return daemons.stream()
                 .filter(daemon -> segment.toPath().startsWith(daemon.directory))
                 .findAny()
-                .orElseThrow()
-                .pool();
+                .orElseThrow();
     }
 
     /** Asserts that all replicas of each extent are identical. No writes may be in progress. */
     public void requireSameReplicas() throws IOException {
         for (final List<File> files : replicas().values()) {
-            final byte[] first = Files.readAllBytes(files.getFirst().toPath());
-            for (final File other : files) {
-                assertThat(Arrays.equals(Files.readAllBytes(other.toPath()), first))
-                        .as("%s is as %s", other, files.getFirst())
-                        .isTrue();
-            }
+            SegmentFile.requireAgreement(files, SegmentFile.Code.REPLICAS);
         }
     }
 
@@ -471,7 +469,7 @@ public final class BlockStore implements AutoCloseable {
         for (final Daemon daemon : daemons) {
             final long segments = daemon.files("thin", "thick").size();
             final long thinBytes = daemon.files("thin").stream()
-                    .mapToLong(file -> Math.ceilDiv(file.length() - Long.BYTES, THIN_BLOCK_BYTES) * THIN_BLOCK_BYTES)
+                    .mapToLong(file -> new SegmentFile(file).thinBytes())
                     .sum();
             if (segments > 0) {
                 found.put(

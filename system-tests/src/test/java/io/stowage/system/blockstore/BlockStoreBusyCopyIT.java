@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.faults.FreePorts;
 import io.stowage.system.blockstore.BlockStore.Daemon;
+import io.stowage.system.blockstore.SegmentFile.Code;
 import io.stowage.system.blockstore.TableLog.Save;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -140,7 +138,8 @@ class BlockStoreBusyCopyIT {
         final JsonNode verified = programs.fio(programs.uri("busy"), job + " --verify_only --io_size=" + bytes);
         assertThat(verified.get(0).get("read").get("io_bytes").asLong()).isEqualTo(bytes);
         assertThat(store.tableLog().last().layout()).isEqualTo(layout);
-        assertSegmentsAgree(layout.equals("CODED"));
+        // The reads of fio need not reach the new segment.
+        SegmentFile.requireAgreement(files(), layout.equals("CODED") ? Code.SHARDS : Code.REPLICAS);
     }
 
     /** Returns the time at which the condition was first seen to hold. */
@@ -156,30 +155,5 @@ class BlockStoreBusyCopyIT {
 
     private List<File> files() {
         return store.replicas().values().iterator().next();
-    }
-
-    /** Compares the replicas or checks the parity, because fio's reads need not reach the new segment. */
-    private void assertSegmentsAgree(final boolean isCoded) throws IOException {
-        final List<File> files = files();
-        try (InputStream first = Files.newInputStream(files.get(0).toPath());
-                InputStream second = Files.newInputStream(files.get(1).toPath());
-                InputStream third = Files.newInputStream(files.get(2).toPath())) {
-            // The first byte is the shard index.
-            assertThat(List.of(first.read(), second.read(), third.read())).doesNotContain(-1);
-            assertThat(first.readNBytes(Long.BYTES - 1))
-                    .as("generation")
-                    .isEqualTo(second.readNBytes(Long.BYTES - 1))
-                    .isEqualTo(third.readNBytes(Long.BYTES - 1));
-            for (int mib = 0; mib < EXTENT_MIB; mib++) {
-                final byte[] one = first.readNBytes(1 << 20);
-                final byte[] other = second.readNBytes(1 << 20);
-                for (int i = 0; isCoded && i < one.length; i++) {
-                    one[i] ^= other[i];
-                }
-                assertThat((isCoded || Arrays.equals(one, other)) && Arrays.equals(one, third.readNBytes(1 << 20)))
-                        .as("MiB %d of %s", mib, files)
-                        .isTrue();
-            }
-        }
     }
 }

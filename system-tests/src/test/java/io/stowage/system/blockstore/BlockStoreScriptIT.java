@@ -63,7 +63,10 @@ class BlockStoreScriptIT {
                     while (!curl("GET", controlUrl).contains("attached=4, local=4")) {
                         TimeUnit.MILLISECONDS.sleep(500);
                     }
-                    assertThat(directory.resolve("disk3/fast/thick").toFile().list())
+                    assertThat(directory
+                                    .resolve("disk3/manager-1/fast/thick")
+                                    .toFile()
+                                    .list())
                             .hasSize(4);
                 }
                 restartVolumeService(command);

@@ -245,10 +245,11 @@ class BlockStoreSoakIT {
                 name, fleet.process(member), () -> WatchedProcess.filesBelow(fleet.directory(member)));
     }
 
-    /** The segments are compared with the accounting instead. */
+    /** The segments are compared with the accounting instead. A journal doubles until it reaches its limit. */
     private List<File> daemonFiles() {
         return WatchedProcess.filesBelow(sparedDaemon.directory).stream()
                 .filter(file -> !file.getParentFile().getName().matches("thin|thick"))
+                .filter(file -> !file.getName().equals("store-journal"))
                 .toList();
     }
 

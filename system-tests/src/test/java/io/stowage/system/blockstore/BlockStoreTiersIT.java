@@ -3,17 +3,16 @@ package io.stowage.system.blockstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.system.blockstore.BlockStore.Daemon;
+import io.stowage.system.blockstore.SegmentFile.Code;
 import io.stowage.system.blockstore.TableHistory.State;
 import io.stowage.system.load.FaultClients;
 import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -311,8 +310,7 @@ class BlockStoreTiersIT {
         final TableHistory table = TableHistory.of(store, "tiered");
         for (final Daemon destination : store.daemons) {
             for (final File file : destination.files(layout.equals("FAST") ? "thin" : BlockStore.FAST)) {
-                final long id =
-                        Long.parseLong(file.getName().substring(file.getName().lastIndexOf('-') + 1));
+                final long id = new SegmentFile(file).extent();
                 if (extents.test(id)
                         && table.extents().containsKey(id)
                         && table.now(id).layout().equals(layout)
@@ -365,19 +363,9 @@ class BlockStoreTiersIT {
         final TableHistory table = TableHistory.of(store, "tiered");
         for (final Map.Entry<String, List<File>> extent : store.replicas().entrySet()) {
             final long id = Long.parseLong(extent.getKey());
-            final byte[][] data = new byte[3][];
-            for (int i = 0; i < data.length; i++) {
-                final byte[] bytes = Files.readAllBytes(extent.getValue().get(i).toPath());
-                data[i] = Arrays.copyOfRange(bytes, Long.BYTES, Long.BYTES + (EXTENT_MIB << 20));
-            }
-            if (table.extents().containsKey(id) && table.now(id).layout().equals("CODED")) {
-                for (int at = 0; at < data[0].length; at++) {
-                    data[0][at] ^= data[1][at];
-                }
-            } else {
-                assertThat(Arrays.mismatch(data[0], data[1])).as("%s", extent).isNegative();
-            }
-            assertThat(Arrays.mismatch(data[0], data[2])).as("%s", extent).isNegative();
+            final boolean isCoded =
+                    table.extents().containsKey(id) && table.now(id).layout().equals("CODED");
+            SegmentFile.requireAgreement(extent.getValue(), isCoded ? Code.SHARDS : Code.REPLICAS);
         }
     }
 

@@ -210,13 +210,9 @@ class SpreadRepairIT {
 
     private String poorSpreadOnDisks() {
         final List<Set<Integer>> best = bestSets();
-        final Map<Path, Integer> chunks =
-                store.daemons.stream().collect(Collectors.toMap(daemon -> daemon.directory, Daemon::chunk));
         final long poor = store.replicas().values().stream()
-                .map(files -> files.stream()
-                        .map(file ->
-                                chunks.get(file.getParentFile().getParentFile().toPath()))
-                        .collect(Collectors.toSet()))
+                .map(files ->
+                        files.stream().map(file -> store.daemonOf(file).chunk()).collect(Collectors.toSet()))
                 .filter(set -> best.stream().noneMatch(set::containsAll))
                 .count();
         return poor == 0 ? "" : poor + " extents lack the best spread on the disks";
