@@ -18,13 +18,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Rebuilds a lost node of the example block store, on three members with TLS, while fio reads and writes. Prints the
- * duration, and fio's latency before and during the rebuild.
+ * Rebuilds a lost node of the example block store, on three members with TLS, while fio reads and writes. No read may
+ * wait for the rebuild. Prints the duration, and fio's latency before and during the rebuild.
  */
 @Tag("long")
 class BlockStoreRebuildIT {
     private static final int SEGMENT_MIB = 4;
-    private static final String KEPT = "--name=kept --rw=write --bs=1m --size=1792m --verify=crc32c";
+    private static final int KEPT_MIB = 1_792;
+    private static final String KEPT = "--name=kept --rw=write --bs=1m --size=" + KEPT_MIB + "m --verify=crc32c";
     private static final String BUSY =
             "--name=busy --rw=randrw --bs=4k --size=256m --rate_iops=25 --time_based --lat_percentiles=1";
 
@@ -41,12 +42,13 @@ class BlockStoreRebuildIT {
                 NbdPrograms programs = new NbdPrograms(scratch, store)) {
             // given
             store.runCommand("config", "set", "COPY_BYTES_PER_SECOND_PER_NODE", capMib + "MiB/s");
-            store.request("PUT", "/kept/1792M/thick");
+            store.request("PUT", "/kept/" + KEPT_MIB + "M/thick");
             store.request("PUT", "/busy/256M/thick");
             programs.fio(programs.uri("kept"), KEPT + " --do_verify=0");
             programs.fio(programs.uri("busy"), "--name=fill --rw=write --bs=1m --size=256m");
             programs.fio(programs.uri("busy"), BUSY + " --runtime=15");
             final JsonNode before = programs.fio(programs.uri("busy"), BUSY + " --runtime=20");
+            final DegradedReads reads = new DegradedReads(store, "kept", KEPT_MIB / SEGMENT_MIB);
             final Daemon lost = store.daemons.remove(1);
             final long lostMib = (long) lost.files("thick").size() * SEGMENT_MIB;
 
@@ -58,16 +60,20 @@ class BlockStoreRebuildIT {
             final FutureTask<JsonNode> during = new FutureTask<>(
                     () -> programs.fio(programs.uri("busy"), "--trigger-file=" + stop + " " + BUSY + " --runtime=800"));
             Thread.ofPlatform().daemon().start(during);
-            while (!during.isDone() && !isRebuilt(store)) {
-                TimeUnit.MILLISECONDS.sleep(250);
+            try (reads) {
+                while (!during.isDone() && !isRebuilt(store)) {
+                    reads.readOne();
+                    TimeUnit.MILLISECONDS.sleep(250);
+                }
             }
             final double seconds = (double) (System.nanoTime() - startNs) / 1e9;
             Files.createFile(stop);
 
             // then
             System.out.printf(
-                    "cap %d MiB/s: rebuilt %d MiB in %.1f s; before: %s; during: %s%n",
-                    capMib, lostMib, seconds, latencies(before), latencies(during.get()));
+                    "cap %d MiB/s: rebuilt %d MiB in %.1f s; before: %s; during: %s; %s%n",
+                    capMib, lostMib, seconds, latencies(before), latencies(during.get()), reads);
+            reads.requireNoReadWaitedForTheRebuild();
             for (final String direction : List.of("read", "write")) {
                 assertThat(during.get().get(0).get(direction).get("total_ios").asLong())
                         .as("%ss during the rebuild", direction)
