@@ -22,8 +22,8 @@ final class WriteDelays {
     /** Notes that a write lacks a chunk's answer, and has been failing since a time. Returns for how long the chunk has. */
     long onFailed(final int chunk, final long sinceNs, final long nowNs) {
         final Failure before = failuresByChunk.get(chunk);
-        final boolean continues = before != null && nowNs - before.lastNs < FAILURE_KEPT_NS;
-        final long firstNs = continues ? Math.min(before.sinceNs, sinceNs) : sinceNs;
+        final long firstNs =
+                before != null && nowNs - before.lastNs < FAILURE_KEPT_NS ? Math.min(before.sinceNs, sinceNs) : sinceNs;
         failuresByChunk.put(chunk, new Failure(firstNs, nowNs));
         return nowNs - firstNs;
     }
