@@ -120,6 +120,7 @@ class ReplicaRestartTest extends ReplicaFixture {
         final long id = written("old");
         final int hung = chunks(id).getFirst();
         restartUnlisted(List.of());
+        advance(6);
         network.holds = request -> request.chunk() == hung && request.length() == 0;
 
         final List<CompletableFuture<String>> reads = List.of(startRead(id, 0, 3), startRead(id, 0, 3));
@@ -252,6 +253,83 @@ class ReplicaRestartTest extends ReplicaFixture {
         for (final long each : List.of(id, unallocated)) {
             assertThat(failureOf(replaced.replicas().read(each, 0, 3))).hasMessageContaining("has not been replaced");
         }
+    }
+
+    @Test
+    void shouldServeAnInterruptedWriteOnlyWhenThePredecessorCannotMissIt() {
+        final long id = written("old");
+        final int own = chunks(id).getFirst();
+        network.holds = request -> FaultyNetwork.isWrite(request) && request.chunk() == own;
+        final var _ = write(id, 0, "new");
+        advance(1);
+        final FaultyNetwork cutOff = newNetwork();
+        cutOff.refuses = request -> request.operation() == Operation.LIST
+                || (request.chunk() != own && request.operation() != Operation.FENCE);
+        restart(cutOff);
+        advance(6);
+        assertThat(read(id, 0, 3)).isEqualTo("old");
+        cutOff.refuses = request -> request.chunk() != own;
+        final ExtentKeeper replaced = keeper;
+        restartUnlisted(List.of(own));
+        stowage.stopServer();
+        stowage.onTick(replaced::poll);
+
+        assertThat(read(id, 0, 3)).isEqualTo("new");
+
+        assertThat(failureOf(replaced.replicas().read(id, 0, 3))).hasMessageContaining("has not been replaced");
+    }
+
+    @Test
+    void shouldKeepTheMajorityIfOneOfItIsListedLate() {
+        final long id = written("o");
+        stowage.await(write(id, 1, "ld"));
+        final int late = chunks(id).getLast();
+        interruptWrite(id, 0, "new");
+        final FaultyNetwork next = newNetwork();
+        next.refuses = request -> request.chunk() == late;
+        restart(next);
+        advance(20);
+
+        network.heal();
+        advance(90);
+
+        assertReplicas(id, "old");
+        assertThat(chunks(id)).hasSize(3);
+    }
+
+    @Test
+    void shouldUseAnExtentWhoseInterruptedFirstWriteReturnsOnAReplacedDisk() {
+        final long id = allocate(KIND);
+        final int reached = chunks(id).getFirst();
+        network.holds = request -> FaultyNetwork.isWrite(request) && request.chunk() != reached;
+        final var _ = write(id, 0, "new");
+        advance(1);
+        stowage.disk(reached).stop();
+        restart();
+        stowage.await("the replica is replaced", () -> extent(id).indexOf(reached) < 0);
+
+        stowage.disk(reached).start();
+        stowage.await("it is listed", () -> keeper.unknownExtents().contains(id));
+
+        assertThat(read(id, 0, 3)).isEqualTo("...");
+        stowage.await(write(id, 0, "next"));
+        assertReplicas(id, "next");
+    }
+
+    @Test
+    void shouldNotReadZerosIfAWholeSetOfReplicasHasDataThatTheTableLacks() {
+        final long id = allocate(KIND);
+        final long source = written("data");
+        chunks(id).forEach(chunk -> {
+            final MemoryStorage.Stored stray = new MemoryStorage.Stored(chunk);
+            stray.generation = extent(source).generation();
+            storage(chunk, Tier.PERFORMANCE).segments.put(id, stray);
+        });
+
+        restart();
+        advance(90);
+
+        assertThat(failureOf(replicas.read(id, 0, 1))).hasMessageContaining("it is unknown");
     }
 
     @Test

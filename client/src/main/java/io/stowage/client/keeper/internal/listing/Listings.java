@@ -383,8 +383,13 @@ public final class Listings {
     }
 
     public boolean isUnexplained(final long extent) {
+        return unexplainedSegments(extent) > 0;
+    }
+
+    public long unexplainedSegments(final long extent) {
         return strays(extent).stream()
-                .anyMatch(stray -> disk(stray.disk).unexplained.contains(stray));
+                .filter(stray -> disk(stray.disk).unexplained.contains(stray))
+                .count();
     }
 
     public Stream<Long> unexplainedExtents() {

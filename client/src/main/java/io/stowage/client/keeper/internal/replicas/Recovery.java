@@ -38,7 +38,7 @@ final class Recovery {
         PROCEED
     }
 
-    /** No replica has given a usable answer. */
+    /** Too few replicas have given a usable answer. */
     record Unanswered(String reason) implements Verdict {}
 
     /** The table is being given a higher generation. */
@@ -69,6 +69,19 @@ final class Recovery {
     static long choose(final ReplicaAccess access, final Extent extent, final List<Long> found) {
         found.forEach(access::onSeen);
         return majority(access, extent, found).orElseGet(() -> Collections.max(found));
+    }
+
+    /** Returns whether replicas that have not been listed could still form a majority for a lower generation. */
+    static boolean awaitsVotes(final ReplicaAccess access, final Extent extent, final List<Long> listed) {
+        final long voters = extent.currentChunks().stream()
+                .filter(chunk -> !access.isLost(chunk))
+                .count();
+        final long lowest = Collections.min(listed);
+        final List<Long> possible = new ArrayList<>(listed);
+        possible.addAll(Collections.nCopies((int) Math.max(0, voters - listed.size()), lowest));
+        return lowest < Collections.max(listed)
+                && majority(access, extent, listed).isEmpty()
+                && majority(access, extent, possible).isPresent();
     }
 
     private static OptionalLong majority(final ReplicaAccess access, final Extent extent, final List<Long> found) {
@@ -108,7 +121,13 @@ final class Recovery {
         final List<Long> found = generationsOf(sent.asked, answered);
         final boolean mustWait = sent.answers.stream()
                 .anyMatch(answer -> !answer.isDone() && (found.isEmpty() || sent.awaited.contains(answer.chunk())));
-        if (mustWait && majority(access, sent.asked, found).isEmpty()) {
+        // A predecessor may read a replica that this probe has not fenced, and miss a write that this keeper has
+        // served.
+        final boolean needsAll =
+                !access.readLease.admitsWrites() && found.stream().anyMatch(each -> each != 0);
+        if (needsAll
+                ? answered.size() < sent.answers.size()
+                : mustWait && majority(access, sent.asked, found).isEmpty()) {
             return Progress.WAIT;
         }
         enter(State.UNOPENED);
@@ -124,6 +143,9 @@ final class Recovery {
         }
         if (found.isEmpty()) {
             return new Unanswered(answered.stream().map(Answer::describe).collect(Collectors.joining("; ")));
+        }
+        if (needsAll && answered.stream().anyMatch(answer -> answer.outcome(0, 0) == Outcome.FAILED)) {
+            return new Unanswered(ReplicaAccess.PREDECESSOR_MAY_READ);
         }
         return keepsTable(sent.asked, found, () -> {}) ? Progress.PROCEED : new Adopting();
     }

@@ -141,9 +141,16 @@ public final class ReplicaAccess {
         return evidence.collect(extent).isLost();
     }
 
-    /** Returns whether a disk has data of an extent that the table cannot account for. */
-    boolean isUnexplained(final long id) {
-        return listings.isUnexplained(id);
+    /**
+     * Returns whether the disks may have acknowledged data of an extent that the table lacks, or has as unwritten.
+     *
+     * <p>A first write can end unacknowledged on a replica that is then replaced. That is the explanation if the table is
+     * proven, unless there is a whole set of such replicas, as a table that has missed a conversion would find.
+     */
+    boolean isUnexplained(final long id, final @Nullable Extent extent) {
+        final int telling =
+                extent != null && proof.isProven() ? extent.segments().size() : 1;
+        return listings.unexplainedSegments(id) >= telling;
     }
 
     long countAlive(final List<Integer> ids) {
@@ -279,6 +286,10 @@ public final class ReplicaAccess {
 
     long capacityOf(final int chunk, final Tier tier) {
         return chunks.capacityOf(chunk, tier);
+    }
+
+    boolean isLost(final int chunk) {
+        return chunks.isLost(chunk);
     }
 
     boolean isKnown(final int chunk) {

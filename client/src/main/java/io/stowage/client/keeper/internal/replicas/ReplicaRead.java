@@ -105,7 +105,7 @@ final class ReplicaRead extends Request<byte[]> {
         if (refusal != null) {
             return fail(refusal);
         }
-        if ((now == null || now.generation() == 0) && access.isUnexplained(id)) {
+        if ((now == null || now.generation() == 0) && access.isUnexplained(id, now)) {
             return fail(failure("it is unknown: the disks have data of it, but the table has none"));
         }
         return switch (now == null ? Progress.PROCEED : lane.recovery.advance(now)) {

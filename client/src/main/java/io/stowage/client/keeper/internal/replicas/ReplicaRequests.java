@@ -68,9 +68,13 @@ public final class ReplicaRequests {
 
     /**
      * Returns whether the replicas that have a listed generation are to give it up, because the majority lacks it. An
-     * empty write then moves the majority past it, and marks them stale.
+     * empty write then moves the majority past it, and marks them stale. Also returns true while that majority may still
+     * come about, because only a read or write needs the decision at once.
      */
     public boolean overrulesHighest(final Extent extent, final List<Long> listed) {
+        if (Recovery.awaitsVotes(access, extent, listed)) {
+            return true;
+        }
         if (Recovery.choose(access, extent, listed) == Collections.max(listed)) {
             return false;
         }

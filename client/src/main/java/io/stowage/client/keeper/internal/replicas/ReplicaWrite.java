@@ -150,7 +150,7 @@ final class ReplicaWrite extends Request<@Nullable Void> {
             change = null;
             return true;
         }
-        if (extent.generation() == 0 && change == null && access.isUnexplained(id)) {
+        if (extent.generation() == 0 && change == null && access.isUnexplained(id, extent)) {
             return fail(failure("it is unknown: the disks have data of it, but the table has none"));
         }
         final List<Integer> current = extent.currentChunks();
