@@ -15,7 +15,7 @@ import io.stowage.codecs.Tier;
  * @param expectedGeneration the generation that the segment should have; the {@link SegmentServer} checks it.
  * @param generation the generation to store with a write or a new segment.
  * @param offset the position of the data in the segment.
- * @param length for a read, a check or a discard, the number of bytes. For a new segment, its size if it is thick, and 0 if it is thin.
+ * @param length for a range without data, the number of bytes. For a new segment, its size if it is thick, and 0 if it is thin.
  * @param data the bytes to write. Do not change them, because several requests share the array.
  */
 @SuppressWarnings("ArrayRecordComponent") // A copy for each replica would be too costly.
@@ -49,7 +49,11 @@ public record SegmentRequest(
         /** Checks a range like a read, but returns no data. */
         VERIFY,
         /** Like a write of zeros, but it carries only their number, and frees their space in a thin segment. */
-        DISCARD
+        DISCARD,
+        /** Makes whole blocks of an unfinished copy count as damaged, because no replica has them intact. */
+        MARK_DAMAGED,
+        /** Turns a thick segment into a thin one. */
+        MAKE_THIN
     }
 
     /**

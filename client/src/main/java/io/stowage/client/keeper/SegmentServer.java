@@ -74,7 +74,7 @@ public final class SegmentServer {
             // A keeper has no epoch while it checks its table, and a table's rebuild has none at all.
             case LIST -> request.token().epoch() == 0 ? storage.serve(request, 0) : inspect(request);
             case READ, VERIFY, FENCE -> inspect(request);
-            case WRITE, DISCARD, CREATE, DELETE -> change(request);
+            case WRITE, DISCARD, MARK_DAMAGED, MAKE_THIN, CREATE, DELETE -> change(request);
         };
         // The disk may have been unmounted meanwhile.
         checkDisk();

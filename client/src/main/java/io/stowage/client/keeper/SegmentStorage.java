@@ -80,6 +80,26 @@ public interface SegmentStorage {
     }
 
     /**
+     * Makes blocks of an existing segment damaged, and keeps its generation. A copy does that for blocks that no replica
+     * has intact, so that they never read as zeros. By default, it fails, and so does that copy.
+     *
+     * @param request names the segment, and has the offset and the length. They cover whole blocks, or reach its end.
+     * @throws IOException if the disk fails.
+     */
+    default void markDamaged(final SegmentRequest request) throws IOException {
+        throw new IOException("the copy has a block that no replica has intact; implement SegmentStorage.markDamaged");
+    }
+
+    /**
+     * Turns an existing thick segment into a thin one, and keeps its data and generation. From now on, its space must be
+     * part of the thin usage that the daemon reports. The call may be repeated. By default, it does nothing.
+     *
+     * @param request names the segment.
+     * @throws IOException if the disk fails.
+     */
+    default void makeThin(final SegmentRequest request) throws IOException {}
+
+    /**
      * Creates an empty segment in place of any that exists, and then does what {@link #write} does.
      *
      * @param request like that of a write. Its length is the space to preallocate.

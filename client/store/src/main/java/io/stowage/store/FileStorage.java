@@ -138,6 +138,17 @@ public final class FileStorage implements SegmentStorage, Closeable {
     }
 
     @Override
+    public void markDamaged(final SegmentRequest request) throws IOException {
+        SegmentLayout.checkLimit(SegmentName.of(request), request.offset(), request.length());
+        changes.markDamaged(SegmentName.of(request), request.offset(), request.offset() + request.length());
+    }
+
+    @Override
+    public void makeThin(final SegmentRequest request) throws IOException {
+        changes.makeThin(SegmentName.of(request));
+    }
+
+    @Override
     public void create(final SegmentRequest request) throws IOException {
         checkWrite(request);
         SegmentLayout.checkLimit(SegmentName.of(request), 0, request.length());

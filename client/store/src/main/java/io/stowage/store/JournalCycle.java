@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -48,7 +49,10 @@ final class JournalCycle {
     synchronized Place add(final RedoRecord redo) throws IOException {
         FileChannel file = files.get(redo.name());
         if (file == null) {
-            file = FileChannel.open(directory.path(redo.name(), redo.provision()), WRITE);
+            file = directory.open(redo.name(), WRITE);
+            if (file == null) {
+                throw new NoSuchFileException("segment " + redo.name() + " in " + directory);
+            }
             files.put(redo.name(), file);
         }
         final Place place = new Place(usedBytes, file);

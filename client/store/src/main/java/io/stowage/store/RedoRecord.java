@@ -2,7 +2,6 @@ package io.stowage.store;
 
 import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
 
-import io.stowage.codecs.Provision;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,16 +14,16 @@ import org.jspecify.annotations.Nullable;
  * repairs a write that was torn. In the journal, a record begins at a multiple of 4 KiB:
  *
  * <pre>
- * | CRC32C: 4 | length: 4 | cycle: 8 | own position: 8 | extent: 8 | chunk: 4 | thick: 1 | pieces |
+ * | CRC32C: 4 | length: 4 | cycle: 8 | own position: 8 | extent: 8 | chunk: 4 | pieces |
  * piece: | position: 8 | length: 4 | bytes |
  * </pre>
  */
-record RedoRecord(SegmentName name, Provision provision, List<Piece> pieces) {
+record RedoRecord(SegmentName name, List<Piece> pieces) {
     private static final int LENGTH_OFFSET = 4;
     private static final int CYCLE_OFFSET = 8;
     private static final int POSITION_OFFSET = 16;
     private static final int NAME_OFFSET = 24;
-    private static final int FIXED_BYTES = 37;
+    private static final int FIXED_BYTES = 36;
     private static final int PIECE_BYTES = Long.BYTES + Integer.BYTES;
 
     record Piece(long position, ByteBuffer bytes) {}
@@ -50,7 +49,6 @@ record RedoRecord(SegmentName name, Provision provision, List<Piece> pieces) {
             return null;
         }
         final SegmentName name = new SegmentName(bytes.position(NAME_OFFSET).getLong(), bytes.getInt());
-        final Provision provision = bytes.get() == 1 ? Provision.THICK : Provision.THIN;
         final List<Piece> pieces = new ArrayList<>();
         while (bytes.hasRemaining()) {
             final long target = bytes.getLong();
@@ -58,7 +56,7 @@ record RedoRecord(SegmentName name, Provision provision, List<Piece> pieces) {
             pieces.add(new Piece(target, bytes.slice(bytes.position(), count)));
             bytes.position(bytes.position() + count);
         }
-        return new RedoRecord(name, provision, pieces);
+        return new RedoRecord(name, pieces);
     }
 
     /** Writes whole blocks, so that the kernel need not read them first, and no block is shared with another record. */
@@ -69,8 +67,7 @@ record RedoRecord(SegmentName name, Provision provision, List<Piece> pieces) {
                 .putLong(cycle)
                 .putLong(position)
                 .putLong(name.extent())
-                .putInt(name.chunk())
-                .put((byte) (provision == Provision.THICK ? 1 : 0));
+                .putInt(name.chunk());
         for (final Piece piece : pieces) {
             bytes.putLong(piece.position).putInt(piece.bytes.limit()).put(piece.bytes.slice(0, piece.bytes.limit()));
         }

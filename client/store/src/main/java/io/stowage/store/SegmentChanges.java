@@ -88,10 +88,31 @@ record SegmentChanges(SegmentDirectory directory, AtomicWrites writes, ThinUsage
                 name, file -> WritePlan.discard(file, SegmentHeader.require(file, name), from, to, generation));
         commit(plan);
         if (plan.header().provision() == Provision.THIN) {
-            final UnusedSpace unused = withFile(name, file -> new UnusedSpace(file, plan.header(), from, to));
-            if (!unused.isEmpty()) {
-                free(name, unused);
-            }
+            freeUnused(plan.header(), from, to);
+        }
+    }
+
+    void markDamaged(final SegmentName name, final long from, final long to) throws IOException {
+        commit(withFile(name, file -> WritePlan.markDamaged(file, SegmentHeader.require(file, name), from, to)));
+    }
+
+    /** The header decides. A power cut may leave a thick one in the thin directory, where it works as before. */
+    void makeThin(final SegmentName name) throws IOException {
+        final SegmentHeader thick = withFile(name, file -> SegmentHeader.require(file, name));
+        if (thick.provision() == Provision.THICK) {
+            directory.moveToThin(name);
+            final WritePlan.Result plan = withFile(
+                    name,
+                    file -> WritePlan.write(file, thick.asThin(), 0, NO_DATA, Origin.WRITTEN, thick.generation()));
+            commit(plan);
+            freeUnused(plan.header(), 0, thick.thickBytes());
+        }
+    }
+
+    private void freeUnused(final SegmentHeader header, final long from, final long to) throws IOException {
+        final UnusedSpace unused = withFile(header.name(), file -> new UnusedSpace(file, header, from, to));
+        if (!unused.isEmpty()) {
+            free(header.name(), unused);
         }
     }
 

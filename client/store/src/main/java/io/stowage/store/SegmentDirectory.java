@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -104,6 +105,15 @@ final class SegmentDirectory implements Closeable {
                 failure.addSuppressed(also);
             }
             throw failure;
+        }
+        flushSubdirectories();
+    }
+
+    /** Does nothing but flush if an earlier attempt has moved the file. */
+    void moveToThin(final SegmentName name) throws IOException {
+        lock.verify();
+        if (Files.exists(path(name, Provision.THICK))) {
+            Files.move(path(name, Provision.THICK), path(name, Provision.THIN), StandardCopyOption.ATOMIC_MOVE);
         }
         flushSubdirectories();
     }

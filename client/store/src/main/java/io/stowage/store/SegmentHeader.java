@@ -7,6 +7,7 @@ import io.stowage.codecs.Provision;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,19 @@ record SegmentHeader(SegmentName name, long generation, long thickBytes, long en
 
     SegmentHeader with(final long newGeneration, final long newEnd, final List<Group> newGroups) {
         return new SegmentHeader(name, newGeneration, thickBytes, newEnd, origin, newGroups);
+    }
+
+    /** Returns the header of a thin segment that counts all the space of this thick one. */
+    SegmentHeader asThin() {
+        final List<Group> all = new ArrayList<>();
+        for (long at = 0; at < thickBytes; at += SegmentLayout.GROUP_DATA_BYTES) {
+            final long count = Math.ceilDiv(
+                    Math.min(thickBytes - at, SegmentLayout.GROUP_DATA_BYTES), SegmentLayout.THIN_BLOCK_BYTES);
+            final Group group = group(all.size());
+            all.add(new Group(group.checksum, (char) (group.thinBlocks | ((1 << count) - 1))));
+        }
+        all.addAll(groups.subList(Math.min(all.size(), groups.size()), groups.size()));
+        return new SegmentHeader(name, generation, 0, end, origin, all);
     }
 
     ByteBuffer encode() {

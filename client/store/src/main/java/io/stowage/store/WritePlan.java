@@ -75,6 +75,16 @@ final class WritePlan {
         return plan.finish(generation);
     }
 
+    static Result markDamaged(final FileChannel file, final SegmentHeader before, final long from, final long to)
+            throws IOException {
+        final WritePlan plan = new WritePlan(file, before);
+        for (long at = from; at < to; at += BLOCK_BYTES) {
+            plan.checksums(groupAt(at)).set(blockAt(at), Checksums.DAMAGED);
+        }
+        plan.end = Math.max(plan.end, to);
+        return plan.finish(before.generation());
+    }
+
     private void writeZeros(final long from, final long to) throws IOException {
         if (from < to) {
             writeInGroup(from, ByteBuffer.allocate((int) (to - from)), Origin.WRITTEN);
@@ -110,7 +120,7 @@ final class WritePlan {
         final SegmentHeader after = before.with(generation, end, groups);
         Blocks.allocate(file, before.allocatedBytes(), after.allocatedBytes());
         pieces.add(new Piece(0, after.encode()));
-        return new Result(after, new RedoRecord(before.name(), before.provision(), pieces));
+        return new Result(after, new RedoRecord(before.name(), pieces));
     }
 
     private void planChecksums(final int group, final Checksums checksums) throws IOException {

@@ -56,6 +56,24 @@ class DamageTest {
     }
 
     @Test
+    void shouldKeepMarkedBlocksDamagedUntilTheyAreWritten() throws IOException {
+        final MemoryDisk marked = new MemoryDisk();
+        final FileStorage copy = FileStorage.open(marked.root);
+        copy.create(Requests.create(9, 0, 0, 0, Requests.bytes(BLOCK_BYTES, 1)));
+        copy.markDamaged(Requests.read(9, BLOCK_BYTES, 2 * BLOCK_BYTES));
+        copy.write(Requests.write(9, 5, 0, Requests.NO_DATA));
+
+        try (FileStorage reopened = FileStorage.open(marked.afterPowerCut(_ -> false).root)) {
+            assertThat(Requests.readFully(reopened, 9, 0, BLOCK_BYTES)).isEqualTo(Requests.bytes(BLOCK_BYTES, 1));
+            reopened.write(Requests.write(9, 6, BLOCK_BYTES, new byte[BLOCK_BYTES]));
+            assertThat(Requests.readFully(reopened, 9, BLOCK_BYTES, BLOCK_BYTES))
+                    .containsOnly(0);
+            assertThatThrownBy(() -> reopened.read(Requests.read(9, 2 * BLOCK_BYTES, 1)))
+                    .isInstanceOf(DamagedRangeException.class);
+        }
+    }
+
+    @Test
     void shouldFailOnlyTheReadsOfADamagedBlock() throws IOException {
         flip(SegmentLayout.dataPosition(1) + 17);
 

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link CrashTest} checks that a discard is atomic. A {@link MemoryDisk} cannot punch holes. */
 class DiscardTest {
@@ -56,6 +58,34 @@ class DiscardTest {
                 storage.write(Requests.write(1, generation + 1, offset, data));
                 System.arraycopy(data, 0, expected, offset, data.length);
             }
+        }
+    }
+
+    @ParameterizedTest(name = "interrupted after the move: {0}")
+    @ValueSource(booleans = {false, true})
+    @EnabledOnOs(OS.LINUX)
+    void shouldCountAndFreeAThickSegmentThatBecomesThin(final boolean isMoved, @TempDir final Path directory)
+            throws IOException {
+        final byte[] expected = new byte[9 * MIB + 5];
+        System.arraycopy(bytes(MIB, 1), 0, expected, 5 * MIB, MIB);
+        try (FileStorage storage = FileStorage.open(directory)) {
+            storage.create(Requests.create(1, expected.length, 1));
+        }
+        if (isMoved) {
+            Files.move(directory.resolve("thick/1@7"), directory.resolve("thin/1@7"));
+        }
+        try (FileStorage storage = FileStorage.open(directory)) {
+            storage.write(Requests.write(1, 2, 0, expected));
+            storage.makeThin(Requests.read(1, 0, 0));
+            storage.makeThin(Requests.read(1, 0, 0));
+            assertThat(storage.thinUsedBytes()).isEqualTo(MIB);
+        }
+        try (FileStorage storage = FileStorage.open(directory)) {
+            assertThat(storage.thinUsedBytes()).isEqualTo(MIB);
+            assertThat(allocatedBytes(directory.resolve("thin/1@7"))).isLessThanOrEqualTo(MIB + 8 * BLOCK_BYTES);
+            assertThat(generation(storage, 1)).isEqualTo(2);
+            assertThat(Arrays.mismatch(readFully(storage, 1, 0, expected.length), expected))
+                    .isNegative();
         }
     }
 

@@ -66,6 +66,17 @@ record MigratingStorage(FileStorage files, OldSegments old, int manager) impleme
     }
 
     @Override
+    public void markDamaged(final SegmentRequest request) throws IOException {
+        files.markDamaged(request);
+    }
+
+    @Override
+    public void makeThin(final SegmentRequest request) throws IOException {
+        migrate(SegmentAddress.of(request));
+        files.makeThin(request);
+    }
+
+    @Override
     public void create(final SegmentRequest request) throws IOException {
         old.delete(SegmentAddress.of(request));
         files.create(request);

@@ -47,6 +47,16 @@ record WithoutShardIndexes(SegmentStorage storage) implements SegmentStorage {
     }
 
     @Override
+    public void markDamaged(final SegmentRequest request) throws IOException {
+        storage.markDamaged(request);
+    }
+
+    @Override
+    public void makeThin(final SegmentRequest request) throws IOException {
+        storage.makeThin(request);
+    }
+
+    @Override
     public void create(final SegmentRequest request) throws IOException {
         storage.create(request);
     }

@@ -36,11 +36,16 @@ final class ReplicaDaemon {
         long generation;
         byte[] data = {};
 
-        /** The blocks whose checksum is wrong. Their bytes stay as they were written, for the oracle. */
+        /** The blocks whose checksum is wrong. */
         final BitSet damagedBlocks = new BitSet();
+
+        boolean isDamagedAt(final int cell) {
+            return damagedBlocks.get(cell * Cells.BYTES / BLOCK_BYTES);
+        }
 
         Stored copy() {
             final Stored copy = new Stored();
+            copy.damagedBlocks.or(damagedBlocks);
             copy.generation = generation;
             copy.data = data.clone();
             return copy;
@@ -218,6 +223,14 @@ final class ReplicaDaemon {
         @Override
         public void write(final SegmentRequest request) throws IOException {
             store(existing(request), request);
+        }
+
+        @Override
+        public void markDamaged(final SegmentRequest request) throws IOException {
+            final int first = (int) (request.offset() / BLOCK_BYTES);
+            existing(request).damagedBlocks.set(first, first + (int) Math.ceilDiv(request.length(), BLOCK_BYTES));
+            history.count("lost block copied as damaged");
+            mayFail();
         }
 
         @Override

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaOracle implements ReplicaDaemon.Listener {
     static final String INVARIANT = "S31";
 
+    /** The stamp of a cell in a damaged block. */
+    private static final long UNKNOWN = -1;
+
     /** A write, from its call. */
     static final class Write {
         final long stamp;
@@ -182,11 +185,12 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
     /** Checks that a generation always stands for the same data, on any disk and at any time. */
     private void checkVersion(final long id, final Stored stored) {
         final long[] stamps = new long[Cells.COUNT];
-        Arrays.setAll(stamps, cell -> Cells.stampAt(stored.data, cell));
+        Arrays.setAll(stamps, cell -> stored.isDamagedAt(cell) ? UNKNOWN : Cells.stampAt(stored.data, cell));
         final long[] known = content(id).versions.computeIfAbsent(stored.generation, _ -> stamps);
         for (int cell = 0; cell < Cells.COUNT; cell++) {
+            known[cell] = known[cell] == UNKNOWN ? stamps[cell] : known[cell];
             final long first = known[cell];
-            final long second = stamps[cell];
+            final long second = stamps[cell] == UNKNOWN ? first : stamps[cell];
             require(
                     first == second,
                     () -> "generation " + stored.generation + " of extent " + id + " has both " + Cells.describe(first)
@@ -221,7 +225,9 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
             final Stored stored = stored(durable, chunk);
             require(
                     isDamaged(write.extent, chunk)
-                            || (stored != null && Cells.stampAt(stored.data, write.from) >= write.stamp),
+                            || (stored != null
+                                    && (stored.isDamagedAt(write.from)
+                                            || Cells.stampAt(stored.data, write.from) >= write.stamp)),
                     () -> acknowledged.get() + "chunk " + chunk + " lacks it, and is current in " + durable);
         }
     }
@@ -345,8 +351,8 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
                                 !daemon(chunk).disk.isGone() && generation(extent, chunk) == extent.generation());
     }
 
-    /** Forgives the damage of each block that no current replica has intact, and returns whether there was one. */
-    boolean restoreLostBlocks(final Extent extent) {
+    /** Returns the blocks that no current replica has intact. */
+    BitSet lostBlocks(final Extent extent) {
         final List<BitSet> replicas = extent.currentChunks().stream()
                 .filter(chunk -> holds(extent, chunk, extent.generation()))
                 .map(chunk -> stored(extent, chunk))
@@ -356,8 +362,7 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         final BitSet lost =
                 replicas.isEmpty() ? new BitSet() : (BitSet) replicas.getFirst().clone();
         replicas.forEach(lost::and);
-        replicas.forEach(damaged -> damaged.andNot(lost));
-        return !lost.isEmpty();
+        return lost;
     }
 
     /** Checks that current replicas with the same generation have the same data. */
@@ -371,7 +376,7 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
                     final long first = Cells.stampAt(stored.data, cell);
                     final long second = Cells.stampAt(sibling.data, cell);
                     require(
-                            first == second,
+                            first == second || stored.isDamagedAt(cell) || sibling.isDamagedAt(cell),
                             () -> "two replicas of generation " + stored.generation + " have " + Cells.describe(first)
                                     + " and " + Cells.describe(second) + " in one cell of " + extent);
                 }

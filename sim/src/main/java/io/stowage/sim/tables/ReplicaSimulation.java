@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -326,20 +327,35 @@ final class ReplicaSimulation {
                 () -> "the keeper has stopped: " + manager().protocol.refusal());
     }
 
-    /** No keeper can heal a block that has lost its last intact copy, and its extent's rebuild would never end. */
-    private void restoreLostBlocks() {
+    /** A rebuild waits for a lost disk that may have the last intact copy of a block, until an operator removes it. */
+    private void removeAwaitedDisks() {
         for (final Extent extent : manager().table.extents()) {
-            if (oracle.restoreLostBlocks(extent)) {
-                history.count("exception: a block was damaged on every current replica");
+            if (history.nowMs % 5_000 == 0
+                    && cluster.isUp()
+                    && !oracle.lostBlocks(extent).isEmpty()) {
+                extent.currentChunks().stream()
+                        .map(cluster::disk)
+                        .filter(Disk::isGone)
+                        .forEach(cluster::drain);
             }
         }
+    }
+
+    /** Only the application can replace a block that has lost its last intact copy. */
+    private void overwriteLostBlocks(final long id) {
+        final Extent extent = manager().table.extent(id);
+        final int cells = SegmentStorage.BLOCK_BYTES / Cells.BYTES;
+        (extent == null ? new BitSet() : oracle.lostBlocks(extent)).stream().forEach(block -> {
+            history.count("lost block overwritten");
+            requireSuccess(() -> workload.write(manager(), id, block * cells, (block + 1) * cells));
+        });
     }
 
     private void await(final BooleanSupplier condition, final Supplier<String> violation) {
         final long deadlineMs = history.nowMs + PATIENCE_MS;
         while (history.violations.isEmpty() && !condition.getAsBoolean()) {
             oracle.require(history.nowMs < deadlineMs, violation);
-            restoreLostBlocks();
+            removeAwaitedDisks();
             tick();
         }
     }
@@ -456,6 +472,7 @@ final class ReplicaSimulation {
         for (final Extent extent : manager().table.extents()) {
             final long id = extent.id();
             final int cell = history.random.nextInt(Cells.COUNT);
+            overwriteLostBlocks(id);
             requireSuccess(() -> workload.read(manager(), id, 0, Cells.COUNT));
             requireSuccess(() -> workload.write(manager(), id, cell, cell + 1));
             requireSuccess(() -> workload.read(manager(), id, 0, Cells.COUNT));
@@ -490,7 +507,6 @@ final class ReplicaSimulation {
     private void requireSuccess(final Supplier<CompletableFuture<?>> call) {
         final long deadlineMs = history.nowMs + PATIENCE_MS;
         while (history.violations.isEmpty()) {
-            restoreLostBlocks();
             final CompletableFuture<?> attempt = call.get();
             do {
                 tick();

@@ -75,6 +75,12 @@ final class MemoryStorage implements SegmentStorage {
     }
 
     @Override
+    public void markDamaged(final SegmentRequest request) throws IOException {
+        final int first = (int) (request.offset() / BLOCK_BYTES);
+        existing(request).damagedBlocks.set(first, first + (int) Math.ceilDiv(request.length(), BLOCK_BYTES));
+    }
+
+    @Override
     public void create(final SegmentRequest request) throws IOException {
         segments.put(request.extent(), new Stored(request.chunk()));
         write(request);

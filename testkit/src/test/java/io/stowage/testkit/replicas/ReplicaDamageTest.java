@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.SegmentRequest.Operation;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,46 @@ class ReplicaDamageTest extends ReplicaFixture {
 
         stowage.await(write(id, BLOCK_BYTES, "b".repeat(BLOCK_BYTES)));
         assertThat(read(id, 0, SIZE)).isEqualTo(TEXT);
+    }
+
+    @Test
+    void shouldDrainADiskAlthoughBlocksAreDamagedEverywhere() {
+        final long id = written(TEXT);
+        final int drained = chunks(id).getFirst();
+        IntStream.range(0, 3).forEach(replica -> damage(id, replica, 1));
+
+        stowage.disk(drained).drain();
+        stowage.await("it is moved", () -> extent(id).indexOf(drained) < 0);
+
+        assertOnlyBlockOneIsLost(id);
+    }
+
+    @Test
+    void shouldGiveUpABlockOnlyWhenTheLostDisksAreRemoved() {
+        final long id = written(TEXT);
+        final List<Integer> lost = chunks(id).subList(1, 3);
+        damage(id, 0, 1);
+        lost.forEach(chunk -> stowage.disk(chunk).lose());
+        advance(120);
+        assertThat(chunks(id)).containsAll(lost);
+        assertThat(stowage.errors())
+                .anyMatch(error -> error.toString().contains("will not return with them, remove it"));
+
+        lost.forEach(chunk -> stowage.disk(chunk).drain());
+        stowage.await(
+                "it is rebuilt",
+                () -> Collections.disjoint(chunks(id), lost) && chunks(id).size() == 3);
+
+        assertOnlyBlockOneIsLost(id);
+    }
+
+    private void assertOnlyBlockOneIsLost(final long id) {
+        assertThat(chunks(id))
+                .allSatisfy(chunk ->
+                        assertThat(segment(id, chunk).damagedBlocks.stream()).containsExactly(1));
+        assertThat(failureOf(replicas.read(id, BLOCK_BYTES, 1))).isInstanceOf(DamagedRangeException.class);
+        stowage.await(write(id, BLOCK_BYTES, "b".repeat(BLOCK_BYTES)));
+        assertReplicas(id, TEXT);
     }
 
     @Test

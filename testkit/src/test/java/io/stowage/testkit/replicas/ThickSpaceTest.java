@@ -3,6 +3,7 @@ package io.stowage.testkit.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.client.keeper.ExtentKind;
+import io.stowage.client.keeper.ExtentPolicy;
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.client.space.SpaceClass;
@@ -60,6 +61,26 @@ class ThickSpaceTest extends ReplicaFixture {
         advance(1);
 
         assertThat(preallocatedChunks(thick)).containsExactlyInAnyOrderElementsOf(chunks(thick));
+    }
+
+    @Test
+    void shouldMakeAnExtentThinOnlyOnceItsDaemonsCountItsSpace() {
+        final long id = allocate(THICK);
+        stowage.await(write(id, 0, "a"));
+        network.refuses = request -> request.operation() == Operation.MAKE_THIN;
+        table.policy = ExtentPolicy.of(KIND);
+        keeper.policyChanged(id);
+        advance(10);
+        assertThat(extent(id).kind()).isEqualTo(THICK);
+
+        network.heal();
+        network.sent.clear();
+        stowage.await("it is thin", () -> extent(id).kind().equals(KIND));
+
+        assertThat(network.sent)
+                .filteredOn(request -> request.operation() == Operation.MAKE_THIN)
+                .map(SegmentRequest::chunk)
+                .containsExactlyInAnyOrderElementsOf(chunks(id));
     }
 
     @Test

@@ -46,7 +46,7 @@ public final class CheckedStorage {
                 final SegmentStorage storage = tiers.get(request.tier());
                 yield new SegmentReply(Status.OK, epoch, 0, NO_DATA, storage == null ? List.of() : storage.list());
             }
-            case READ, VERIFY, WRITE, DISCARD, CREATE, DELETE -> access(request, epoch);
+            case READ, VERIFY, WRITE, DISCARD, MARK_DAMAGED, MAKE_THIN, CREATE, DELETE -> access(request, epoch);
         };
     }
 
@@ -93,6 +93,13 @@ public final class CheckedStorage {
             storage.delete(request);
             return reply(Status.OK, epoch, 0);
         }
+        if (request.operation() == Operation.MAKE_THIN) {
+            final long stored = storage.generation(request);
+            if (stored != 0) {
+                storage.makeThin(request);
+            }
+            return reply(Status.OK, epoch, stored);
+        }
         final boolean isCreation = request.operation() == Operation.CREATE;
         // Only a copy creates a segment with generation 0. The keeper's guard has permitted what it replaces.
         if (!isCreation || request.generation() != 0) {
@@ -105,6 +112,8 @@ public final class CheckedStorage {
             storage.create(request);
         } else if (request.operation() == Operation.DISCARD) {
             storage.discard(request);
+        } else if (request.operation() == Operation.MARK_DAMAGED) {
+            storage.markDamaged(request);
         } else {
             storage.write(request);
         }

@@ -104,7 +104,7 @@ final class DaemonCalls {
                         NO_DATA));
     }
 
-    /** Sends a {@link Operation#WRITE}, {@link Operation#DISCARD} or {@link Operation#CREATE}. */
+    /** Sends a change that has a base generation, or a step of a copy. */
     CompletableFuture<SegmentReply> change(
             final Operation operation,
             final Chunk chunk,
@@ -124,7 +124,7 @@ final class DaemonCalls {
                         change.base(),
                         change.generation(),
                         change.offset(),
-                        operation == Operation.CREATE ? preallocated(kind) : change.discarded(),
+                        operation == Operation.CREATE ? preallocated(kind) : change.blankBytes(),
                         change.data()));
     }
 
@@ -143,6 +143,11 @@ final class DaemonCalls {
     CompletableFuture<SegmentReply> delete(
             final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
         return sendWithoutRange(Operation.DELETE, chunk, tier, extent, token);
+    }
+
+    CompletableFuture<SegmentReply> makeThin(
+            final Chunk chunk, final ExtentKind kind, final long extent, final FencingToken token) {
+        return sendWithoutRange(Operation.MAKE_THIN, chunk, kind.tier(), extent, token);
     }
 
     CompletableFuture<SegmentReply> fence(final Chunk chunk, final long epoch) {

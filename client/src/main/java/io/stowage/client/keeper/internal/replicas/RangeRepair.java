@@ -8,6 +8,7 @@ import io.stowage.client.keeper.internal.replicas.Answer.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -29,9 +30,15 @@ final class RangeRepair {
     /** Bounds the requests, which must fit the application's transport like those of a copy. */
     private static final int MAX_PIECE_BYTES = 1 << 20;
 
-    /** The bytes of the requested range, as they are in one generation. */
+    /** The bytes of the requested range, as they are in one generation. The {@code lost} blocks are zeros in it. */
     @SuppressWarnings("ArrayRecordComponent")
-    record Intact(long generation, byte[] data) {}
+    record Intact(long generation, byte[] data, List<Piece> lost) {}
+
+    /** What to do about a block that no replica has intact. */
+    enum OnLoss {
+        FAIL,
+        GO_ON
+    }
 
     private enum State {
         /** For the open write of the extent to end. */
@@ -42,7 +49,7 @@ final class RangeRepair {
         WRITING
     }
 
-    private record Piece(long offset, int length) {}
+    record Piece(long offset, int length) {}
 
     /** Succeeds even if a replica does not take its repair. Fails with a {@link DamagedRangeException} if a block is damaged on all. */
     final CompletableFuture<Intact> result = new CompletableFuture<>();
@@ -52,13 +59,16 @@ final class RangeRepair {
     private final ReplicaAccess access;
     private final long offset;
     private final int length;
+    private final OnLoss onLoss;
+    private final List<Piece> lost = new ArrayList<>();
     private final Deque<Piece> pieces = new ArrayDeque<>();
     private State state = State.WAITING;
     private @Nullable Extent extent;
     private byte[] data = DaemonCalls.NO_DATA;
     private List<Answer> answers = List.of();
 
-    RangeRepair(final ReplicaAccess access, final long id, final long offset, final int length) {
+    RangeRepair(final ReplicaAccess access, final long id, final long offset, final int length, final OnLoss onLoss) {
+        this.onLoss = onLoss;
         this.access = access;
         this.id = id;
         this.offset = offset;
@@ -97,7 +107,7 @@ final class RangeRepair {
     private boolean readNext() {
         final Piece piece = pieces.peekFirst();
         if (piece == null) {
-            return result.complete(new Intact(extent().generation(), data));
+            return result.complete(new Intact(extent().generation(), data, lost));
         }
         answers = access.responsiveReplicas(extent()).stream()
                 .map(chunk -> access.read(chunk, extent(), piece.offset, piece.length))
@@ -114,15 +124,23 @@ final class RangeRepair {
         final List<Answer> intact = answersWith(Outcome.MATCH);
         final List<Answer> good = intact.isEmpty() ? majorityOf(unverified, piece) : intact;
         final boolean isConfirmed = !intact.isEmpty() || good.size() > 1;
-        if (!isConfirmed && doubtful.size() > 1 && piece.length > BLOCK_BYTES) {
+        // A disk that is only lost may return with the block.
+        final boolean haveAllAnswered = !doubtful.isEmpty()
+                && extent().currentChunks().stream()
+                        .allMatch(chunk ->
+                                access.isGivenUp(chunk) || doubtful.stream().anyMatch(each -> each.chunk() == chunk));
+        final boolean isWorthHalving = doubtful.size() > 1 || (haveAllAnswered && good.isEmpty());
+        if (!isConfirmed && isWorthHalving && piece.length > BLOCK_BYTES) {
             final int half = Math.ceilDiv(piece.length, BLOCK_BYTES) / 2 * BLOCK_BYTES;
             pieces.addFirst(new Piece(piece.offset + half, piece.length - half));
             pieces.addFirst(new Piece(piece.offset, half));
             return readNext();
         }
-        final boolean haveAllAnswered =
-                doubtful.size() == extent().currentChunks().size();
         damaged.forEach(answer -> access.onDamaged(extent(), answer.chunk(), piece.offset));
+        if (good.isEmpty() && haveAllAnswered && onLoss == OnLoss.GO_ON) {
+            addLost(piece);
+            return readNext();
+        }
         if (good.isEmpty()) {
             return failAt(piece, haveAllAnswered, unverified.isEmpty() ? "intact" : "as the others have them");
         }
@@ -138,6 +156,12 @@ final class RangeRepair {
                 .toList();
         state = State.WRITING;
         return true;
+    }
+
+    private void addLost(final Piece block) {
+        final boolean isAdjacent = !lost.isEmpty() && lost.getLast().offset + lost.getLast().length == block.offset;
+        final Piece run = isAdjacent ? lost.removeLast() : new Piece(block.offset, 0);
+        lost.add(new Piece(run.offset, run.length + block.length));
     }
 
     /** Returns the answers that have the same bytes, if they are more than half. */
@@ -158,7 +182,14 @@ final class RangeRepair {
     private boolean failAt(final Piece piece, final boolean isFinal, final String lacking) {
         final String reason = "no replica has the " + piece.length + " bytes at offset " + piece.offset + " " + lacking
                 + ": " + answers.stream().map(Answer::describe).collect(Collectors.joining("; "));
-        return isFinal ? result.completeExceptionally(new DamagedRangeException(reason)) : fail(reason);
+        if (isFinal) {
+            return result.completeExceptionally(new DamagedRangeException(reason));
+        }
+        return fail(extent().currentChunks().stream()
+                .filter(chunk -> access.isLost(chunk) && !access.isGivenUp(chunk))
+                .findFirst()
+                .map(chunk -> reason + "; if chunk " + chunk + " will not return with them, remove it")
+                .orElse(reason));
     }
 
     private void keep(final Piece piece, final byte[] bytes) {

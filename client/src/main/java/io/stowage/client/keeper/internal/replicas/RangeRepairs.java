@@ -23,24 +23,18 @@ final class RangeRepairs {
 
     private static final int MAX_PER_EXTENT = 8;
 
-    private final ReplicaAccess access;
     private final Map<Long, Queue<RangeRepair>> byExtent = new LinkedHashMap<>();
 
     /** The extents whose repair has ended in this poll. Their writes may begin before the next one does. */
     private final LongHashSet yielding = new LongHashSet();
 
-    RangeRepairs(final ReplicaAccess access) {
-        this.access = access;
-    }
-
     /** Queues a repair. Its future completes in a poll, or has failed already if too many are queued. */
-    CompletableFuture<Intact> repair(final long id, final long offset, final int length) {
-        final Queue<RangeRepair> queued = byExtent.get(id);
+    CompletableFuture<Intact> repair(final RangeRepair repair) {
+        final Queue<RangeRepair> queued = byExtent.get(repair.id);
         if (queued == null ? byExtent.size() == MAX_EXTENTS : queued.size() == MAX_PER_EXTENT) {
             return CompletableFuture.failedFuture(new IOException("too many damaged ranges wait for their repair"));
         }
-        final RangeRepair repair = new RangeRepair(access, id, offset, length);
-        byExtent.computeIfAbsent(id, _ -> new ArrayDeque<>()).add(repair);
+        byExtent.computeIfAbsent(repair.id, _ -> new ArrayDeque<>()).add(repair);
         return repair.result;
     }
 

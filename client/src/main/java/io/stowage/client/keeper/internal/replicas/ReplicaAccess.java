@@ -17,6 +17,7 @@ import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.trust.Fencing;
 import io.stowage.client.keeper.internal.trust.TableProof;
 import io.stowage.client.keeper.internal.writes.WriteGate;
+import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Tier;
 import java.io.IOException;
 import java.util.Collection;
@@ -42,7 +43,7 @@ public final class ReplicaAccess {
         CompletableFuture<Boolean> mark(long extent, int chunk);
     }
 
-    final RangeRepairs rangeRepairs = new RangeRepairs(this);
+    final RangeRepairs rangeRepairs = new RangeRepairs();
     final ThickSpace thickSpace = new ThickSpace(this);
     final ReadLease readLease;
     final DamageLog damage;
@@ -198,8 +199,15 @@ public final class ReplicaAccess {
 
     // Damage
 
-    CompletableFuture<RangeRepair.Intact> repairRange(final long id, final long offset, final int length) {
-        return rangeRepairs.repair(id, offset, length);
+    CompletableFuture<RangeRepair.Intact> repairRange(
+            final long id, final long offset, final int length, final RangeRepair.OnLoss onLoss) {
+        return rangeRepairs.repair(new RangeRepair(this, id, offset, length, onLoss));
+    }
+
+    /** Returns whether a disk is lost, and an operator does not expect it back. */
+    boolean isGivenUp(final int id) {
+        final Chunk chunk = chunks.get(id);
+        return chunk == null || (chunk.isLost() && chunk.adminState() != AdminState.IN_USE);
     }
 
     /** Notes the answer that has ended a read, and the failures before it. A chunk that is down is the server's to give up. */
@@ -336,7 +344,7 @@ public final class ReplicaAccess {
     }
 
     Answer write(final int chunk, final Extent extent, final FencingToken token, final SegmentChange change) {
-        final Operation update = change.discarded() == 0 ? Operation.WRITE : Operation.DISCARD;
+        final Operation update = change.blankBytes() == 0 ? Operation.WRITE : Operation.DISCARD;
         final Operation operation = change.base() == 0 ? Operation.CREATE : update;
         return ask(chunk, disk -> link.calls.change(operation, disk, extent.kind(), extent.id(), token, change));
     }

@@ -9,6 +9,8 @@ import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentReply.Status;
 import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.client.keeper.internal.replicas.RangeRepair.Intact;
+import io.stowage.client.keeper.internal.replicas.RangeRepair.OnLoss;
+import io.stowage.client.keeper.internal.replicas.RangeRepair.Piece;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,14 +68,16 @@ final class ReplicaCopier implements BlockCopier {
                         offset,
                         length)
                 .thenComposeAsync(reply -> intact(reply, offset, length), calls.inPoll())
-                .thenCompose(block -> write(offset, length, block.data()).thenApply(_ -> block.generation()));
+                .thenCompose(block -> write(offset, length, block.data())
+                        .thenCompose(_ -> markDamaged(block.lost()))
+                        .thenApply(_ -> block.generation()));
     }
 
     private CompletableFuture<Intact> intact(final SegmentReply reply, final long offset, final int length) {
         return Answer.needsRepair(reply)
-                ? access.repairRange(extent.id(), offset, length)
+                ? access.repairRange(extent.id(), offset, length, OnLoss.GO_ON)
                 : CompletableFuture.completedFuture(new Intact(
-                        reply.generation(), Answer.requireOk(source, reply).data()));
+                        reply.generation(), Answer.requireOk(source, reply).data(), List.of()));
     }
 
     private CompletableFuture<?> write(final long offset, final int length, final byte[] block) {
@@ -89,6 +93,18 @@ final class ReplicaCopier implements BlockCopier {
         writtenBytes.put(offset, bytes);
         final byte[] data = bytes == block.length ? block : Arrays.copyOf(block, bytes);
         return change(Operation.WRITE, new SegmentChange(0, 0, offset, data));
+    }
+
+    /** The new token keeps a repetition of the block's write from turning these ranges into zeros. */
+    private CompletableFuture<?> markDamaged(final List<Piece> lost) {
+        if (!lost.isEmpty()) {
+            token = access.nextToken();
+        }
+        return CompletableFuture.allOf(lost.stream()
+                .map(piece -> change(
+                        Operation.MARK_DAMAGED,
+                        new SegmentChange(0, 0, piece.offset(), DaemonCalls.NO_DATA, piece.length())))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override

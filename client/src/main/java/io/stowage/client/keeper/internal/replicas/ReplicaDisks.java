@@ -46,7 +46,7 @@ final class ReplicaDisks implements TieredDisks {
         final Extent extent = conversion.extent();
         final ExtentKind target = conversion.target();
         if (conversion.isInPlace()) {
-            return CompletableFuture.completedFuture(extent.generation());
+            return convertInPlace(conversion).thenApply(_ -> extent.generation());
         }
         if (extent.kind().dataShards() > 0 || target.dataShards() > 0) {
             return refuseShards(extent);
@@ -55,6 +55,17 @@ final class ReplicaDisks implements TieredDisks {
         return conversion.inBlocks(
                 blockBytes(target),
                 link.newCopier(extent, source, target, conversion.destinations(), conversion.token()));
+    }
+
+    /** The server stops counting a segment that has become thin, so its daemon must begin to report its space. */
+    private CompletableFuture<?> convertInPlace(final Conversion conversion) {
+        final Extent extent = conversion.extent();
+        final boolean becomesThin = DaemonCalls.isThick(extent.kind()) && !DaemonCalls.isThick(conversion.target());
+        return CompletableFuture.allOf(conversion.destinations().stream()
+                .filter(_ -> becomesThin)
+                .map(chunk -> calls.makeThin(chunk, extent.kind(), extent.id(), conversion.token())
+                        .thenApply(reply -> Answer.requireOk(chunk, reply)))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Returns a power of two, so that the blocks are aligned for direct I/O. */

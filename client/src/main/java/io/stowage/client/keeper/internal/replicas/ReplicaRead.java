@@ -192,7 +192,7 @@ final class ReplicaRead extends Request<byte[]> {
     /** The read waits for the repair only if no other replica has the range intact. */
     private boolean onDamaged(final Answer given, final Lane lane) {
         if (repair == null) {
-            repair = access.repairRange(id, offset, (int) length);
+            repair = access.repairRange(id, offset, (int) length, RangeRepair.OnLoss.FAIL);
         }
         return askNext(given.describe(), lane);
     }

@@ -139,7 +139,7 @@ public final class Scrub {
             if (!repair.isDone()) {
                 return false;
             }
-            repair = access.repairRange(piece.extent().id(), piece.offset(), piece.length());
+            repair = access.repairRange(piece.extent().id(), piece.offset(), piece.length(), RangeRepair.OnLoss.GO_ON);
         }
         check.position.advance(piece);
         schedule(check.disk, nowNs + Math.max(PAUSE_NS / 10, PAUSE_NS * piece.length() / ScrubPosition.PIECE_BYTES));

@@ -3,10 +3,10 @@ package io.stowage.client.keeper.internal.replicas;
 /**
  * What a write stores in a segment that has the generation {@code base}. Nobody changes the array.
  *
- * @param discarded the number of zeros that a discard stores in place of data; 0 for any other write.
+ * @param blankBytes the length of a range that is discarded or marked as damaged; 0 for a change with data.
  */
 @SuppressWarnings("ArrayRecordComponent")
-record SegmentChange(long base, long generation, long offset, byte[] data, long discarded) {
+record SegmentChange(long base, long generation, long offset, byte[] data, long blankBytes) {
     SegmentChange(final long base, final long generation, final long offset, final byte[] data) {
         this(base, generation, offset, data, 0);
     }
