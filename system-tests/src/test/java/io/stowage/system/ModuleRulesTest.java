@@ -63,7 +63,7 @@ class ModuleRulesTest {
         "planner,  codecs engine client scenario server common",
         "console,  codecs engine client server common planner",
         "agent,    codecs probe client",
-        "sim,      codecs model engine client memory scenario",
+        "sim,      codecs model engine client store memory scenario",
         "system,   codecs client scenario faults",
         "tools,    codecs probe engine client scenario server common api planner console agent sim",
     })

@@ -279,7 +279,8 @@ public final class ExtentKeeper implements AutoCloseable {
      * @param id the extent id; an unknown id is not an error.
      * @throws IOException if the table fails; call this method again. If the table threw an unchecked exception, the
      *     removal may have taken effect. Also thrown, without a change, if an
-     *     {@link Context#asyncTableChanges asynchronous change} of the extent is pending.
+     *     {@link Context#asyncTableChanges asynchronous change} of the extent is pending, or while {@link Replicas} holds
+     *     writes for a predecessor.
      */
     public void delete(final long id) throws IOException {
         keeper.delete(protocol, id, clock.nanoTime());

@@ -20,7 +20,7 @@ record EngineFault(String name, Invariant invariant, String description, ClassEd
      * {@code client.}.
      */
     static String className(final String shortName) {
-        return (shortName.startsWith("client.") ? ROOT : ENGINE) + shortName;
+        return (shortName.startsWith("client.") || shortName.startsWith("store.") ? ROOT : ENGINE) + shortName;
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 final class FaultyEngineLoader extends ClassLoader {
     private static final String ENGINE = "io.stowage.engine.";
     private static final String CLIENT = "io.stowage.client.";
+    private static final String STORE = "io.stowage.store.";
     private static final String SCENARIO = "io.stowage.scenario.";
     private static final String MEMORY = "io.stowage.memory.";
     private static final String SIM = "io.stowage.sim.";
@@ -76,6 +77,7 @@ final class FaultyEngineLoader extends ClassLoader {
         synchronized (getClassLoadingLock(name)) {
             if (!name.startsWith(ENGINE)
                     && !name.startsWith(CLIENT)
+                    && !name.startsWith(STORE)
                     && !name.startsWith(SCENARIO)
                     && !name.startsWith(MEMORY)
                     && !name.startsWith(SIM)) {

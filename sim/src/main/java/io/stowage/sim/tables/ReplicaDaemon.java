@@ -67,6 +67,7 @@ final class ReplicaDaemon {
     }
 
     final Disk disk;
+    final FileFaults fileFaults;
     final Map<Name, Stored> segments = new LinkedHashMap<>();
 
     /** Earlier versions of the segments, to which the disk may fall back. */
@@ -105,6 +106,7 @@ final class ReplicaDaemon {
         this.disk = disk;
         this.directory = directory;
         this.listener = listener;
+        fileFaults = new FileFaults(history, directory.resolve("faults"));
         identity = new ChunkIdentity(new UUID(1, 2), disk.chunk, "10.0.0." + disk.node, disk.node);
         mount();
     }
@@ -241,19 +243,18 @@ final class ReplicaDaemon {
         }
 
         private void store(final Stored stored, final SegmentRequest request) throws IOException {
-            final boolean crashes =
-                    history.nowMs < tearsUntilMs && history.oneIn(4) && history.injects("daemon crash in a write");
-            // The contract: the storage's recovery completes a torn write, or drops it.
-            if (!crashes || history.oneIn(2)) {
-                stored.put((int) request.offset(), request.data());
-                stored.generation = request.generation();
-                listener.onStored(request, stored);
-            }
-            if (crashes) {
+            if (history.nowMs < tearsUntilMs && history.oneIn(4) && history.injects("daemon crash in a write")) {
+                fileFaults.tear(stored, request);
+                if (stored.generation == request.generation()) {
+                    listener.onStored(request, stored);
+                }
                 disk.stopUntil(history.nowMs + history.random.nextInt(2_000));
                 tearsUntilMs = 0;
                 throw new IOException("the connection was reset");
             }
+            stored.put((int) request.offset(), request.data());
+            stored.generation = request.generation();
+            listener.onStored(request, stored);
             mayFail();
         }
 

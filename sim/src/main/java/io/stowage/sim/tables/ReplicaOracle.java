@@ -22,7 +22,7 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
     static final String INVARIANT = "S31";
 
     /** The stamp of a cell in a damaged block. */
-    private static final long UNKNOWN = -1;
+    private static final long UNKNOWN = Cells.GARBAGE - 1;
 
     /** A write, from its call. */
     static final class Write {

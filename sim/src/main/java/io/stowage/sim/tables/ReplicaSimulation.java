@@ -377,7 +377,7 @@ final class ReplicaSimulation {
             daemon.hangsUntilMs = untilMs;
         } else if (choice >= 9 && choice < 12) {
             daemon.failsUntilMs = untilMs;
-        } else if (choice >= 12 && choice < 16) {
+        } else if ((choice >= 12 && choice < 16) || (choice >= 50 && choice < 60)) {
             daemon.tearsUntilMs = untilMs;
         } else if (choice == 16 && history.injects("unmounted disk")) {
             daemon.unmountUntil(untilMs);
@@ -388,10 +388,8 @@ final class ReplicaSimulation {
             destroy(daemon);
         } else if (choice >= 21 && choice < 26 && !daemon.segments.isEmpty()) {
             damage(daemon, history.pick(List.copyOf(daemon.segments.keySet())));
-        } else if (choice >= 26 && choice < 50 && !daemon.segments.isEmpty() && history.injects("block damaged")) {
-            history.pick(List.copyOf(daemon.segments.values()))
-                    .damagedBlocks
-                    .set(history.random.nextInt(Cells.EXTENT_BYTES / SegmentStorage.BLOCK_BYTES));
+        } else if (choice >= 26 && choice < 50 && !daemon.segments.isEmpty() && history.injects("bit flipped")) {
+            daemon.fileFaults.flipBit(history.pick(List.copyOf(daemon.segments.values())));
         } else if (choice >= 60) {
             daemon.segments.forEach((name, stored) -> daemon.snapshot.put(name, stored.copy()));
         }

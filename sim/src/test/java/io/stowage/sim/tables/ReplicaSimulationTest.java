@@ -31,7 +31,8 @@ class ReplicaSimulationTest {
                 .contains("write checked under the survival rule")
                 .contains("request lost", "request late", "request duplicated", "reply lost", "reply late")
                 .contains("request served after its end", "reply FENCED", "reply OTHER_GENERATION")
-                .contains("copy step or deletion duplicated", "block damaged", "reply DAMAGED")
+                .contains("copy step or deletion duplicated", "bit flipped", "reply DAMAGED")
+                .contains("write torn with its data first", "write torn with its generation first")
                 .contains("hung disk", "I/O error", "disk destroyed", "daemon restart", "daemon crash in a write")
                 .contains("asynchronous table", "failed commit", "uncertain commit", "generations in memory")
                 .contains(

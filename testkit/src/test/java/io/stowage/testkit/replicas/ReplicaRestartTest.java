@@ -1,6 +1,7 @@
 package io.stowage.testkit.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.keeper.ExtentKeeper;
@@ -345,6 +346,7 @@ class ReplicaRestartTest extends ReplicaFixture {
         stowage.stopServer();
         stowage.onTick(replaced::poll);
 
+        assertThatIOException().isThrownBy(() -> keeper.delete(id)).withMessageContaining("may still read it");
         stowage.await(keeper.deleteAsync(id));
 
         assertThat(failureOf(replaced.replicas().read(id, 0, 3))).hasMessageContaining("has not been replaced");

@@ -68,6 +68,11 @@ final class ApplicationChanges {
     }
 
     void delete(final ManagerProtocol protocol, final long id, final long nowNs) throws IOException {
+        if (replicas != null && replicas.mayPredecessorRead()) {
+            throw new IOException(
+                    "cannot delete extent " + id + " yet: an earlier extent manager may still read it from"
+                            + " disks that this one cannot reach; try again in five seconds, or use deleteAsync");
+        }
         allocations.saveGranted();
         requests.requireNonePending(id);
         allocations.cancel(id);

@@ -121,6 +121,10 @@ public final class ReplicaRequests {
         }
     }
 
+    public boolean mayPredecessorRead() {
+        return !access.readLease.admitsWrites();
+    }
+
     /** Runs an action once no earlier extent manager can read any more, or this keeper has stopped. */
     public void afterPredecessors(final Runnable action) {
         if (stopCause != null || access.readLease.admitsWrites()) {
