@@ -62,7 +62,12 @@ final class FileFaults {
     void tear(final Stored stored, final SegmentRequest write) {
         final Tear tear = history.pick(List.of(Tear.values()));
         history.count(tear.event);
+        final Stored old = stored.copy();
         inject(stored, () -> cutPower(write, tear));
+        history.require(
+                stored.damagedBlocks.stream().allMatch(old.damagedBlocks::get),
+                ReplicaOracle.INVARIANT,
+                () -> "a " + tear.event + " has damaged the blocks " + stored.damagedBlocks);
     }
 
     void flipBit(final Stored stored) {
