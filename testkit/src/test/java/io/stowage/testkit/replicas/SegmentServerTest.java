@@ -61,6 +61,15 @@ class SegmentServerTest {
     }
 
     @Test
+    void shouldKeepTheFirstWriteIfItsRepetitionIsInterrupted() throws IOException {
+        storage.tearsWrites = true;
+
+        assertThatThrownBy(() -> serve(Operation.CREATE, TOKEN, 0, 10)).isInstanceOf(IOException.class);
+
+        assertThat(serve(Operation.READ, TOKEN, 10, 0).data()).containsExactly(1);
+    }
+
+    @Test
     void shouldLetACopyReplaceASegmentAndReturnNoDataOfItUntilItIsSealed() throws IOException {
         assertThat(serve(Operation.CREATE, TOKEN, 0, 0).status()).isEqualTo(Status.OK);
         assertThat(serve(Operation.READ, TOKEN, 0, 0).data()).isEmpty();

@@ -102,13 +102,12 @@ public final class CheckedStorage {
         }
         final boolean isCreation = request.operation() == Operation.CREATE;
         // Only a copy creates a segment with generation 0. The keeper's guard has permitted what it replaces.
-        if (!isCreation || request.generation() != 0) {
-            final long stored = storage.generation(request);
-            if (!accepts(request, stored)) {
-                return reply(Status.OTHER_GENERATION, epoch, stored);
-            }
+        final long stored = isCreation && request.generation() == 0 ? 0 : storage.generation(request);
+        if (!accepts(request, stored)) {
+            return reply(Status.OTHER_GENERATION, epoch, stored);
         }
-        if (isCreation) {
+        // A repeated first write must not empty its segment again: a crash could then lose what was acknowledged.
+        if (isCreation && stored == 0) {
             storage.create(request);
         } else if (request.operation() == Operation.DISCARD) {
             storage.discard(request);
