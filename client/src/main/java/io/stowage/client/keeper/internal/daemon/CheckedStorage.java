@@ -107,7 +107,7 @@ public final class CheckedStorage {
             return reply(Status.OTHER_GENERATION, epoch, stored);
         }
         // A repeated first write must not empty its segment again: a crash could then lose what was acknowledged.
-        if (isCreation && stored == 0) {
+        if (isCreation && (stored == 0 || stored != request.generation())) {
             storage.create(request);
         } else if (request.operation() == Operation.DISCARD) {
             storage.discard(request);
