@@ -586,6 +586,17 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
+     * Returns a cluster-wide setting to its default. It then counts as not set, so an upgrade can change it.
+     *
+     * @param key the setting.
+     * @param defaultValue the default, which the log records. Any other value counts as set.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long resetConfig(final ConfigKey key, final long defaultValue) {
+        return send(begin(new SetConfigEncoder()).value(defaultValue).key(key).reset(BooleanType.TRUE));
+    }
+
+    /**
      * Gives a pool its own value of a setting. Needs feature level 8. A setting that only the whole cluster has is
      * refused with {@code CLUSTER_WIDE_SETTING}.
      *

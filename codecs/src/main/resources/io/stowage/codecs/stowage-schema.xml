@@ -1114,6 +1114,7 @@
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="value" id="2" type="int64" description="New value, in the unit of the key"/>
     <field name="key" id="3" type="ConfigKey" description="Key"/>
+    <field name="reset" id="4" type="BooleanType" presence="optional" sinceVersion="9" description="If the value is the default, the setting counts as not set, and takes the default of a later feature level"/>
   </sbe:message>
 
   <sbe:message name="LeaveOutOfBalance" id="87" sinceVersion="3" description="Excludes a chunk from balance, as source and as destination. New data, rebuilds and drains may still use it">
@@ -1800,7 +1801,7 @@
       <field name="minimum" id="4" type="int64" description="Smallest value allowed"/>
       <field name="maximum" id="5" type="int64" description="Largest value allowed"/>
       <field name="key" id="6" type="ConfigKey" description="Key"/>
-      <field name="changed" id="7" type="BooleanType" description="Differs from the default"/>
+      <field name="changed" id="7" type="BooleanType" description="The setting was set, even to its default. Below feature level 9: it differs from the default"/>
     </group>
   </sbe:message>
 

@@ -4,6 +4,10 @@ import static io.stowage.engine.EngineFixture.GIB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stowage.codecs.BooleanType;
+import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.ConfigQueryEncoder;
+import io.stowage.codecs.ConfigReplyDecoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.Role;
@@ -11,7 +15,10 @@ import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.wire.ReserveForRepositionWriter;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Limits;
+import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.UnknownLevelException;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,6 +59,33 @@ class FeatureLevelTest {
                             + ": start Stowage 1.0 or newer");
             assertThat(fixture.engine.level()).isEqualTo(FeatureLevel.NEWEST);
         }
+    }
+
+    @Test
+    void shouldRecordFromLevel9ThatASettingWasSetToItsDefault() {
+        try (EngineFixture fixture = new EngineFixture(FeatureLevel.V0_8)) {
+            fixture.setConfig(ConfigKey.HIGH_WATER_PPM, Setting.HIGH_WATER_PPM.defaultValue());
+            fixture.setConfig(ConfigKey.ELEVATE_LIMIT, 1);
+            fixture.raiseLevel(FeatureLevel.V0_9);
+            assertThat(setKeys(fixture)).containsExactly(ConfigKey.ELEVATE_LIMIT);
+
+            fixture.setConfig(ConfigKey.HIGH_WATER_PPM, Setting.HIGH_WATER_PPM.defaultValue());
+
+            assertThat(setKeys(fixture)).containsExactly(ConfigKey.ELEVATE_LIMIT, ConfigKey.HIGH_WATER_PPM);
+        }
+    }
+
+    private static List<ConfigKey> setKeys(final EngineFixture fixture) {
+        fixture.local.submit(fixture.local
+                .begin(new ConfigQueryEncoder(), fixture.operator())
+                .encodedLength());
+        final List<ConfigKey> keys = new ArrayList<>();
+        for (final var row : fixture.local.reply(new ConfigReplyDecoder()).rows()) {
+            if (row.changed() == BooleanType.TRUE) {
+                keys.add(row.key());
+            }
+        }
+        return keys;
     }
 
     @Test

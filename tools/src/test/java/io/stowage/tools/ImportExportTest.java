@@ -17,7 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class ImportExportTest {
-    private static final List<String> STATE = List.of("""
+    private static final String VERSION = """
+            {"exportVersion":2}""";
+    private static final String SET_TO_ITS_DEFAULT = """
+            {"command":"setConfig","key":"HIGH_WATER_PPM","value":900000}""";
+    private static final List<String> STATE = List.of(VERSION, """
             {"command":"setConfig","key":"THIN_BLOCK_BYTES","value":65536}""", """
             {"command":"createPool","name":"fast"}""", """
             {"command":"registerNode","dataIp":"10.0.0.1","name":"n1","zone":"z1","rack":"r1"}""", """
@@ -44,6 +48,37 @@ class ImportExportTest {
         assertThat(Cli.run("export", home).text().lines()).containsExactlyElementsOf(STATE);
         assertThat(Cli.run("import", file.toString(), "--dir", home).errorLine(ExitCode.FAILED))
                 .contains("holds a state already");
+    }
+
+    @Test
+    void shouldKeepASettingThatWasSetToItsDefaultUntilItIsReset() throws IOException {
+        final Path home = imported("home", VERSION + '\n' + SET_TO_ITS_DEFAULT);
+        assertThat(Cli.run("export", home.toString()).text().lines()).containsExactly(VERSION, SET_TO_ITS_DEFAULT);
+
+        try (TestServer server = TestServer.launch(home)) {
+            assertThat(server.run("config", "describe", "HIGH_WATER_PPM").text())
+                    .contains("90 % (changed)");
+            server.run("config", "reset", "HIGH_WATER_PPM").text();
+        }
+
+        assertThat(Cli.run("export", home.toString()).text().lines()).containsExactly(VERSION);
+    }
+
+    @Test
+    void shouldCountADefaultAsNotSetInAFileWithoutAVersion() throws IOException {
+        final Path home = imported("home", SET_TO_ITS_DEFAULT + '\n' + STATE.get(1));
+
+        assertThat(Cli.run("export", home.toString()).text().lines()).containsExactly(VERSION, STATE.get(1));
+    }
+
+    @Test
+    void shouldRefuseAnExportOfALaterVersion() throws IOException {
+        final Path file = Files.writeString(scratch.resolve("state.jsonl"), VERSION.replace('2', '3'));
+        final Path home = scratch.resolve("home");
+
+        assertThat(Cli.run("import", file.toString(), "--dir", home.toString()).errorLine(ExitCode.FAILED))
+                .contains("has the exportVersion 3", "import it with the release that wrote it");
+        assertThat(home).isEmptyDirectory();
     }
 
     @Test

@@ -120,7 +120,7 @@ class PoolSettingsCommandTest {
                 .isEqualTo(exported)
                 .contains(
                         "{\"command\":\"setPoolConfig\",\"pool\":\"fast\",\"key\":\"HIGH_WATER_PPM\",\"value\":800000}");
-        Files.writeString(file, exported.lines().skip(1).findFirst().orElseThrow());
+        Files.writeString(file, exported.lines().skip(2).findFirst().orElseThrow());
         assertThat(Cli.run(
                                 "import",
                                 file.toString(),

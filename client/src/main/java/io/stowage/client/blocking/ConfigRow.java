@@ -9,6 +9,6 @@ import io.stowage.codecs.ConfigKey;
  * @param value the current value, in the setting's unit.
  * @param minimum the smallest value allowed.
  * @param maximum the largest value allowed.
- * @param changed whether the value differs from the default.
+ * @param changed whether the value was set, even if to its default.
  */
 public record ConfigRow(ConfigKey key, long value, long minimum, long maximum, boolean changed) {}

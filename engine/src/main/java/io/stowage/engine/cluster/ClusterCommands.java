@@ -1,5 +1,6 @@
 package io.stowage.engine.cluster;
 
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ClusterStartDecoder;
 import io.stowage.codecs.RaiseChunkIdsDecoder;
 import io.stowage.codecs.RaiseLevelDecoder;
@@ -116,7 +117,11 @@ public final class ClusterCommands {
                 safety.allowSharedNodes();
             }
             final boolean isChanged = value != config.value(setting);
-            config.set(setting, value);
+            if (setConfig.reset() == BooleanType.TRUE && value == setting.defaultValue()) {
+                config.reset(setting);
+            } else {
+                config.set(setting, value);
+            }
             follow(setting, isChanged);
             replies.send(command, ResultCode.OK);
         }

@@ -115,13 +115,12 @@ final class ClusterQueries {
         final ConfigReplyEncoder.RowsEncoder rows = configReply.rowsCount(config.highWater());
         for (int i = 0; i < config.highWater(); i++) {
             final Setting setting = SETTINGS[i];
-            final long value = config.value(setting);
             rows.next()
-                    .value(value)
+                    .value(config.value(setting))
                     .minimum(setting.minimum())
                     .maximum(setting.maximum())
                     .key(setting.key())
-                    .changed(value == setting.defaultValue() ? BooleanType.FALSE : BooleanType.TRUE);
+                    .changed(config.isSet(setting) ? BooleanType.TRUE : BooleanType.FALSE);
         }
         replies.send(query, configReply.encodedLength());
     }

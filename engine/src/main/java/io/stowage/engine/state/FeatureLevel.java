@@ -144,7 +144,13 @@ public final class FeatureLevel {
      */
     public static final int V0_8 = 8;
 
-    /** Version 0.9. */
+    /**
+     * Version 0.9.
+     *
+     * <ul>
+     *   <li>The state records which settings were set.
+     * </ul>
+     */
     public static final int V0_9 = 9;
 
     /** The highest level that this build supports. */

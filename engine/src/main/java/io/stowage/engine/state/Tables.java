@@ -88,7 +88,7 @@ public final class Tables implements AutoCloseable {
         assumed = limit;
         cluster = new ClusterTable(memory);
         poolConfig = new PoolConfigTable(memory, limit.pools());
-        config = new ConfigTable(memory, poolConfig);
+        config = new ConfigTable(memory, cluster, poolConfig);
         members = new MemberListTable(memory);
         revocations = new RevocationTable(memory);
         domains = new DomainTable(memory, limit.domains());

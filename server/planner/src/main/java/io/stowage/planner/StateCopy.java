@@ -192,8 +192,7 @@ public final class StateCopy {
 
     private void copySettings(final FleetBuilder fleet) {
         for (final ConfigRow row : settings.cluster()) {
-            final Setting known = Setting.ofCode(row.key().value());
-            if (known != null && row.value() != known.defaultValue()) {
+            if (row.changed() && Setting.ofCode(row.key().value()) != null) {
                 fleet.setting(row.key(), row.value());
             }
         }

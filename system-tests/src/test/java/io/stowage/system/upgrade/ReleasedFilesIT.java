@@ -60,9 +60,10 @@ class ReleasedFilesIT {
                         .arguments("import", recording.export().toString(), "--dir", directory))
                 .text();
 
-        assertThat(Cli.run("export", directory).text().lines().map(Cli::parse))
+        assertThat(Cli.run("export", directory).text().lines().map(Cli::parse).filter(line -> line.has("command")))
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(recording.export()).stream()
                         .map(Cli::parse)
+                        .filter(line -> line.has("command"))
                         .toList());
     }
 

@@ -164,7 +164,8 @@ public final class ConfigCommand extends Group {
             final PoolRow pool = pool(operator);
             if (pool == null) {
                 final long value = ConfigKeys.setting(key()).defaultValue();
-                return printForCluster(operator, operator.configure(key(), value), value, " again");
+                final Outcome outcome = operator.command(() -> operator.client().resetConfig(key(), value));
+                return printForCluster(operator, outcome, value, " again");
             }
             operator.config().stream()
                     .filter(row -> row.key() == key())

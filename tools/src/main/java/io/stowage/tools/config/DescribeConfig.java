@@ -83,25 +83,26 @@ final class DescribeConfig implements Runnable {
     private void describe(final ConfigKey key) {
         final Setting setting = ConfigKeys.setting(key);
         String why = "";
-        @Nullable Long value = null;
+        @Nullable ConfigRow row = null;
         List<OverrideRow> overrides = List.of();
         if (at.isGiven()) {
             try (PastState state = at.open(connect)) {
-                value = value(state.queries(), key);
+                row = row(state.queries(), key);
                 overrides = state.queries().poolSettings().overridesOf(key);
             }
         } else {
             try (ServerConnection connection = connect.open();
                     BlockingOperator operator = connect.operator(connection)) {
                 overrides = operator.poolSettings().overridesOf(key);
-                value = value(operator, key);
+                row = row(operator, key);
             } catch (final ToolException | StowageException unreachable) {
                 why = String.valueOf(unreachable.getMessage());
             }
         }
-        final String now = value == null
+        final @Nullable Long value = row == null ? null : row.value();
+        final String now = row == null
                 ? "not known: " + why
-                : ClusterSetting.text(key, value) + (value == setting.defaultValue() ? " (the default)" : " (changed)");
+                : ClusterSetting.text(key, row.value()) + (row.changed() ? " (changed)" : " (the default)");
         final String poolOption = setting.isPerPool() ? " [--pool POOL]" : "";
         show(
                 Json.object(
@@ -131,11 +132,10 @@ final class DescribeConfig implements Runnable {
                         "reset     stowage config reset " + key + poolOption));
     }
 
-    /** Returns a setting's value, and throws if the server does not have that setting. */
-    private static long value(final BlockingQueries state, final ConfigKey key) {
+    /** Returns a setting, and throws if the server does not have that setting. */
+    private static ConfigRow row(final BlockingQueries state, final ConfigKey key) {
         return state.config().stream()
                 .filter(row -> row.key() == key)
-                .map(ConfigRow::value)
                 .findFirst()
                 .orElseThrow(() -> new ToolException("this server has no such setting"));
     }

@@ -1,12 +1,10 @@
 package io.stowage.tools.transfer;
 
 import io.stowage.client.space.SpaceClass;
-import io.stowage.codecs.ConfigKey;
 import io.stowage.common.journal.CommandSchema;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.Engine;
-import io.stowage.engine.state.Setting;
 import io.stowage.server.history.JournalHistory;
 import io.stowage.server.history.PointInLog;
 import io.stowage.server.history.Replay;
@@ -73,12 +71,11 @@ public final class Export implements Runnable {
 
     private static void write(final Engine engine, final Terminal terminal) {
         final StateListing listing = new StateListing(new CommandSchema());
+        terminal.line(ExportVersion.CURRENT.line());
         for (final Map<String, String> setting :
                 listing.rows(engine, StateListing.Kind.SETTING).values()) {
-            final long value = Long.parseLong(of(setting, "value"));
-            final Setting known =
-                    Setting.ofCode(ConfigKey.valueOf(of(setting, "key")).value());
-            if (known != null && value != known.defaultValue()) {
+            if (Boolean.parseBoolean(of(setting, "changed"))) {
+                final long value = Long.parseLong(of(setting, "value"));
                 printCommand(terminal, "setConfig", "key", of(setting, "key"), "value", value);
             }
         }

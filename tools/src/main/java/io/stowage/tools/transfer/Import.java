@@ -192,11 +192,18 @@ public final class Import implements Runnable {
 
     private int apply(final ScenarioRunner runner, final BlockingOperator operator) {
         final Map<String, String> registered = new HashMap<>();
+        ExportVersion version = ExportVersion.FIRST;
         int number = 0;
         try (BufferedReader lines = open()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
-                final String reply = runner.runLine(withPoolId(number, line, operator));
+                if (line.contains(ExportVersion.FIELD) && parse(number, line).has(ExportVersion.FIELD)) {
+                    version = ExportVersion.of(parse(number, line), file);
+                    // The runner counts the lines for its messages.
+                    runner.runLine("");
+                    continue;
+                }
+                final String reply = runner.runLine(adapted(number, line, version, operator));
                 final String result = reply.isEmpty()
                         ? "OK"
                         : read(number, reply).path("result").asString("OK");
@@ -217,15 +224,27 @@ public final class Import implements Runnable {
         }
     }
 
-    /** Replaces the pool's name in a {@code setPoolConfig} line by the ID that the pool has received. */
-    private String withPoolId(final int number, final String line, final BlockingOperator operator) {
-        if (!line.contains("setPoolConfig")
-                || !line.strip().startsWith("{")
-                || !(read(number, line) instanceof ObjectNode command)
-                || !command.path("command").asString("").equals("setPoolConfig")
-                || !command.path("pool").isString()) {
+    /** Returns the command to send for a line of the file. */
+    private String adapted(
+            final int number, final String line, final ExportVersion version, final BlockingOperator operator) {
+        if (!line.contains("Config") || !(parse(number, line) instanceof ObjectNode command)) {
             return line;
         }
+        return switch (command.path("command").asString("")) {
+            case "setConfig" ->
+                version == ExportVersion.FIRST ? command.put("reset", true).toString() : line;
+            case "setPoolConfig" -> command.path("pool").isString() ? withPoolId(command, operator) : line;
+            default -> line;
+        };
+    }
+
+    /** Returns a line's JSON object, or a missing node for a line of another kind, such as a comment. */
+    private JsonNode parse(final int number, final String line) {
+        return line.strip().startsWith("{") ? read(number, line) : JSON.missingNode();
+    }
+
+    /** Replaces the pool's name in a {@code setPoolConfig} line by the ID that the pool has received. */
+    private static String withPoolId(final ObjectNode command, final BlockingOperator operator) {
         final String name = command.path("pool").asString();
         // The server refuses the ID 0 as an unknown pool.
         final int pool = operator.pools().stream()
