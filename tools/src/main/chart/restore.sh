@@ -19,6 +19,9 @@ choose_source() {
     from=$volume/${directory:-data} from_configuration=/etc/stowage/stowage.conf
     [[ $members == *"=$worker."* ]] || fail "$worker is not a member of $release"
     [ -z "$serving" ] || kubectl exec "$worker" -- ls -d "$from/archive"
+  elif [[ $source == afresh=* ]]; then
+    worker=${serving:-$release-0} from=$work/backup from_configuration=/etc/stowage/stowage.conf
+    [[ $source =~ ^afresh=[1-9][0-9]*(,[1-9][0-9]*)*$ ]] || fail "list the IDs of all extent managers, as in afresh=1,2"
   else
     worker=${serving:-$release-0} from=$work/backup from_configuration=$work/backup/backup.conf
     [ -f "$source/backup.conf" ] || fail "$source is not a backup: it has no backup.conf"
@@ -48,7 +51,15 @@ confirm() {
 # Runs once, because the directories of separate restores cannot form a cluster.
 prepare() {
   kubectl exec "$worker" -- sh -c "rm -rf $work && mkdir -m 700 $work $work/backup"
-  [[ $source == pod/* ]] || COPYFILE_DISABLE=1 tar -czf - -C "$source" . | kubectl exec -i "$worker" -- tar -xzf - -C "$from"
+  case $source in
+  pod/*) ;;
+  afresh=*)
+    # An imported state grants nothing until its extent managers have reported.
+    tr , '\n' <<<"${source#afresh=}" | sed 's/.*/{"command":"connectEm","em":&}/' |
+      kubectl exec -i "$worker" -- sh -ec "cat >$work/afresh.jsonl; stowage import $work/afresh.jsonl --cluster $cluster --dir $from >/dev/null"
+    ;;
+  *) COPYFILE_DISABLE=1 tar -czf - -C "$source" . | kubectl exec -i "$worker" -- tar -xzf - -C "$from" ;;
+  esac
   kubectl exec "$worker" -- stowage cluster restore --from "$from" --config "$from_configuration" --secrets /etc/stowage/secrets \
     --dir "$work/new" --members "$members" | grep -E '^(state|Revocations|Repeat) '
 }
@@ -103,7 +114,7 @@ swap() {
   done
 }
 
-[ $# = 2 ] || fail "usage: restore.sh RELEASE BACKUP-DIRECTORY, or restore.sh RELEASE pod/MEMBER[/before-TIME]"
+[ $# = 2 ] || fail "usage: restore.sh RELEASE BACKUP-DIRECTORY | pod/MEMBER[/before-TIME] | afresh=EM,EM..."
 release=$1 source=$2
 selector=app.kubernetes.io/name=stowage,app.kubernetes.io/instance=$release,app.kubernetes.io/component=member
 marker=$release-restoring

@@ -24,6 +24,9 @@ storage:
 # true: you create the Secrets, and the chart never does. Required for 'helm template' and Argo CD.
 existingSecrets: false
 
+# An upgrade is refused if stopping a member would stop the cluster. This allows it once: the refusal names the number.
+allowOutageInRevision: 0
+
 # The user and group of members and backups: a number, or 'platform' if your cluster assigns them. auto: 'platform' on OpenShift, and otherwise 5707.
 userId: auto
 

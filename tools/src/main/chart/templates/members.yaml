@@ -1,5 +1,5 @@
 {{- $name := include "stowage.name" . }}
-{{- $fixed := list "server.cluster-id" "server.secrets-file" "cluster.members" "cluster.member" "cluster.encryption" "cluster.bootstrap-needs-all" "tls.endpoint" "admin.probe-port" }}
+{{- $fixed := list "server.cluster-id" "server.secrets-file" "cluster.members" "cluster.member" "cluster.encryption" "tls.endpoint" "admin.probe-port" }}
 {{- $labels := include "stowage.labels" (list . "member") -}}
 apiVersion: v1
 kind: Service
@@ -93,7 +93,6 @@ spec:
             - {name: STOWAGE_TLS_ENDPOINT, value: "0.0.0.0:5709"}
             - {name: STOWAGE_ADMIN_PROBE_PORT, value: "5708"}
             - {name: STOWAGE_CLUSTER_ENCRYPTION, value: required}
-            - {name: STOWAGE_CLUSTER_BOOTSTRAP_NEEDS_ALL, value: "true"}
             {{- with .Values.javaOptions }}
             - {name: STOWAGE_OPTS, value: {{ quote . }}}
             {{- end }}

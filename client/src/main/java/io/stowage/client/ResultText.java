@@ -279,6 +279,9 @@ public final class ResultText {
                 found + " of " + expected
                         + " extent managers have not reported since the state was restored or started afresh; start them, or"
                         + " remove those that are gone with stowage em remove";
+            case STATE_LOST ->
+                "the cluster has lost its state: it started empty, but a disk is its chunk " + found
+                        + "; restore the state or start afresh (docs/operating/backup.md)";
             case NOT_EMPTY ->
                 "only an empty state can be started afresh; there are " + found + " chunks and extent managers";
             case PREFERS_EXCLUDED ->

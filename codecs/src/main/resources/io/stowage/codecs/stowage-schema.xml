@@ -230,6 +230,7 @@
       <validValue name="DATA_LOST" description="An extent manager asked to rebuild a segment of which too few sources are left">3</validValue>
       <validValue name="NODE_NEEDED" description="A node has a degraded network, but is not isolated because the cluster needs it">4</validValue>
       <validValue name="STATE_RESTORED" description="The state was restored from a backup or copy, and some clients have not made contact since; expected: a time, ms (chunks with no later keepalive have not made contact); found: extent managers that have not reported; reason: REPORTS_MISSING while reservations wait for them">5</validValue>
+      <validValue name="STATE_LOST" sinceVersion="9" description="The state began empty, and a disk shows that the cluster had another. Found: the id on that disk">85</validValue>
       <validValue name="REPORT_OUTDATED" description="The newest report of an extent manager is the one in the backup or copy; listed as far as the reply has space">6</validValue>
       <validValue name="SERVER_DISK_FULL" description="The disk of the responding server is nearly full; subject: its member, all bits set for a standalone server; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
       <validValue name="SECRET_REFUSED" description="The server has rejected a client's secret. Expected: the client's role; found: how often; text: its address, if known">8</validValue>
@@ -419,6 +420,7 @@
       <validValue name="SESSION_SUPERSEDED" description="The sender has a newer session; expected: the newer session, found: the one used. Two processes may be using the same id and incarnation">52</validValue>
       <validValue name="REPORTS_MISSING" description="The state was started afresh or restored, and some extent managers have not reported yet; expected: known extent managers, found: missing reports">53</validValue>
       <validValue name="NOT_EMPTY" description="Only an empty state can be started afresh; found: chunks and extent managers there">54</validValue>
+      <validValue name="STATE_LOST" sinceVersion="9" description="The state began empty, and a disk shows that the cluster had another, so every command is refused; found: the id on that disk">170</validValue>
       <validValue name="PREFERS_EXCLUDED" description="The preferred chunk is excluded, or replaced, by the same item; found: the chunk">55</validValue>
       <validValue name="REBUILD_HEADROOM" description="New data would use space needed to rebuild the largest failure domain; expected: bytes left for new data, found: bytes of the extent. Add space, or lower REBUILD_HEADROOM">56</validValue>
       <validValue name="UNKNOWN_ZONE" description="No such zone">57</validValue>
@@ -2303,6 +2305,10 @@
 
   <sbe:message name="RaiseChunkIds" id="407" sinceVersion="3" description="The state was restored from an older copy. Chunks that joined after the copy keep their ids, and new chunks get different ones">
     <field name="firstNewChunk" id="1" type="uint32" description="First id for new chunks, above every id that the cluster has assigned"/>
+  </sbe:message>
+
+  <sbe:message name="ServerStart" id="408" sinceVersion="9" description="A server has started, or members have formed a cluster, with a state that may be older than the disks">
+    <field name="firstNewChunk" id="1" type="uint32" description="Id of the next new chunk, above every id that the cluster has assigned. Unused if this state has assigned none"/>
   </sbe:message>
 
   <sbe:message name="AuditClient" id="420" sinceVersion="5" description="Identifies a session's client for the audit trail. Precedes its first audited command">

@@ -23,6 +23,7 @@ import io.stowage.engine.snapshot.SnapshotHashes;
 import io.stowage.engine.snapshot.SnapshotLoader;
 import io.stowage.engine.snapshot.SnapshotTaker;
 import io.stowage.engine.space.ExtentWidths;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.HoldingVisitor;
 import io.stowage.engine.state.HostText;
@@ -253,6 +254,11 @@ public final class Engine implements AutoCloseable {
     /** {@return the next chunk ID to be generated; a disk that brings its own ID may register with a lower one} */
     public int nextChunkId() {
         return tables.cluster.peekChunkId();
+    }
+
+    /** Returns whether a disk has shown that this state replaced a lost one. Every command is then refused. */
+    public boolean isStateLost() {
+        return tables.cluster.provenance() == ClusterTable.Provenance.LOST;
     }
 
     /** Returns the current feature level, a {@link FeatureLevel} constant. */

@@ -40,13 +40,24 @@ class CopiedDirectoryTest {
         assertThat(registerAt(directory, 0, 1)).isEqualTo(1);
         final Path copy = scratch.resolve("copy");
         copy(directory, copy);
-        assertThat(registerAt(directory, 0, 2)).as("of the original").isEqualTo(2);
+        final int ofOriginal = registerAt(directory, 0, 2);
+        assertThat(isRestored(directory)).isFalse();
 
-        final int afterwards = registerAt(copy, 0, 3);
+        assertThat(registerAt(copy, 0, 3)).isGreaterThan(MIN_RAISED_ID).isNotEqualTo(ofOriginal);
+        assertThat(isRestored(copy)).isTrue();
+        assertThat(registerAt(copy, ofOriginal, 2))
+                .as("of a chunk that remembers it")
+                .isEqualTo(ofOriginal);
+    }
 
-        assertThat(afterwards).isGreaterThan(MIN_RAISED_ID);
-        assertThat(registerAt(copy, 2, 2)).as("of a chunk that remembers it").isEqualTo(2);
-        assertThat(registerAt(copy, 0, 4)).as("the copy is an original now").isEqualTo(afterwards + 1);
+    /** A server cannot distinguish a restart from a start after its machine was rolled back. */
+    @Test
+    void shouldSkipIdsAfterEveryRestart() {
+        assertThat(registerAt(scratch, 0, 1)).isEqualTo(1);
+
+        assertThat(registerAt(scratch, 0, 3)).isGreaterThan(MIN_RAISED_ID);
+        assertThat(registerAt(scratch, 2, 2)).as("of a chunk that remembers it").isEqualTo(2);
+        assertThat(isRestored(scratch)).isFalse();
     }
 
     @Test
@@ -55,11 +66,12 @@ class CopiedDirectoryTest {
         final Path copy = scratch.resolve("copy");
         registerAt(directory, 0, 1);
         copy(directory, copy);
-        assertThat(registerAt(directory, 0, 2)).isEqualTo(2);
+        registerAt(directory, 0, 2);
 
         restoreInPlace(copy, directory);
 
         assertThat(registerAt(directory, 0, 3)).isGreaterThan(MIN_RAISED_ID);
+        assertThat(isRestored(directory)).isTrue();
     }
 
     @Test
@@ -69,6 +81,7 @@ class CopiedDirectoryTest {
         Files.delete(scratch.resolve("journal.stamp"));
 
         assertThat(registerAt(scratch, 0, 2)).isGreaterThan(MIN_RAISED_ID);
+        assertThat(isRestored(scratch)).isTrue();
     }
 
     @Test
@@ -100,7 +113,9 @@ class CopiedDirectoryTest {
         registerAt(TestServers.context(copy).upgradePolicy(UpgradePolicy.HOLD), 0, 1);
 
         assertThat(registerAt(copy, 0, 2)).isGreaterThan(MIN_RAISED_ID);
-        assertThat(registerAt(directory, 0, 2)).as("of the original").isEqualTo(2);
+        assertThat(isRestored(copy)).isTrue();
+        registerAt(directory, 0, 2);
+        assertThat(isRestored(directory)).as("the original").isFalse();
     }
 
     /**
@@ -113,6 +128,10 @@ class CopiedDirectoryTest {
             copy(copy.resolve(name), directory.resolve(name));
         }
         Files.write(directory.resolve("journal.mark"), Files.readAllBytes(copy.resolve("journal.mark")));
+    }
+
+    private static boolean isRestored(final Path directory) {
+        return TestServers.restores(directory) > 0;
     }
 
     private static int registerAt(final Path directory, final int previousId, final int host) {

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.Aeron;
 import io.aeron.exceptions.AeronException;
+import io.stowage.codecs.RaiseChunkIdsDecoder;
+import io.stowage.engine.Engine;
 import io.stowage.engine.state.Limits;
 import io.stowage.server.config.IdleStrategyKind;
 import io.stowage.server.host.HostEntryFrames;
 import io.stowage.server.journal.Journal;
 import io.stowage.server.journal.JournalAppender;
+import io.stowage.server.journal.JournalReader;
 import io.stowage.server.standalone.StandaloneServer;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.MutableInteger;
 
 /** Configures and launches servers with a small footprint, for tests on shared machines. */
 public final class TestServers {
@@ -54,6 +58,22 @@ public final class TestServers {
             // Otherwise the directory counts as a copy.
             journal.lock().sign();
         }
+    }
+
+    /** Returns how often a server has taken the directory for a restored one. */
+    static int restores(final Path directory) {
+        final MutableInteger count = new MutableInteger();
+        try (JournalReader reader = JournalReader.openOldest(directory)) {
+            int polled;
+            do {
+                polled = reader.poll((_, _, _, _, buffer, offset, length) -> {
+                    if (Engine.templateId(buffer, offset, length) == RaiseChunkIdsDecoder.TEMPLATE_ID) {
+                        count.increment();
+                    }
+                });
+            } while (polled > 0);
+        }
+        return count.get();
     }
 
     static StandaloneServer launch(final Path directory) {

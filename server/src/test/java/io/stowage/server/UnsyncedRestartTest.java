@@ -74,13 +74,14 @@ class UnsyncedRestartTest {
         try (StandaloneServer server = launch()) {
             assertThat(register(server, 4)).isGreaterThan(4);
         }
+        assertThat(TestServers.restores(directory)).isOne();
     }
 
     @Test
-    void shouldNotRaiseChunkIdsAfterProcessKill() {
-        try (StandaloneServer server = launch()) {
-            assertThat(register(server, 4)).isEqualTo(4);
-        }
+    void shouldNotCountAProcessKillAsARestore() {
+        launch().close();
+
+        assertThat(TestServers.restores(directory)).isZero();
     }
 
     @Test

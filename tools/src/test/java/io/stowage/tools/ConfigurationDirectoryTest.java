@@ -6,6 +6,8 @@ import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +63,28 @@ class ConfigurationDirectoryTest {
         assertThat(data.resolve("secrets")).doesNotExist();
     }
 
+    @Test
+    void shouldNotServeOnAnEmptyVolumeUntilTheOperatorStartsAfresh() throws IOException {
+        final String cluster = init("etc");
+        serve("etc").text();
+        Files.move(scratch.resolve("data"), scratch.resolve("unmounted"));
+
+        assertThat(serve("etc").errorLine(ExitCode.FAILED)).contains("holds no state", "has served before");
+        assertThat(serve("etc").status()).as("after the supervisor's restart").isEqualTo(ExitCode.FAILED);
+        assertThat(scratch.resolve("data/journal")).doesNotExist();
+
+        assertThat(serve("etc", "--afresh=1").out()).startsWith("serving cluster " + cluster);
+    }
+
+    @Test
+    void shouldIgnoreTheRecordOfAnotherCluster() throws IOException {
+        final String cluster = init("etc");
+        Files.writeString(scratch.resolve("etc/started"), UUID.randomUUID() + "\n");
+
+        assertThat(serve("etc").text()).startsWith("serving cluster " + cluster);
+        assertThat(scratch.resolve("etc/started")).hasContent(cluster);
+    }
+
     private String init(final String name) {
         return Cli.run("init", "--dir=" + scratch.resolve(name), "--json")
                 .json()
@@ -68,13 +92,14 @@ class ConfigurationDirectoryTest {
                 .stringValue();
     }
 
-    private Cli.Result serve(final String configuration) {
-        return Cli.run(
+    private Cli.Result serve(final String configuration, final String... options) {
+        final Stream<String> command = Stream.of(
                 "serve",
                 "--dir=" + scratch.resolve("data"),
                 "--config-dir=" + scratch.resolve(configuration),
                 "--port=0",
                 "--seconds=0.1",
                 "-Dsession.max-sessions=16");
+        return Cli.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
     }
 }

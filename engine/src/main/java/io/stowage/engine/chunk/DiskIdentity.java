@@ -30,6 +30,7 @@ import io.stowage.engine.table.RowTable;
  *  never assigned here      free, or in use             a new chunk with that ID: the state is older than the disk
  * </pre>
  *
+ * In an {@linkplain ClusterTable.Provenance#UNPROVEN unproven} state, that last case shows the state to be lost instead.
  * A daemon that stores the ID on its disk {@linkplain Claim claims} the chunk. Up to feature level 2 only address and
  * port count, and an ID is honoured only after {@code StartAfresh}. Up to level 7 it does not count that a disk is
  * empty, and a claim keeps out only daemons that state that they store the ID.

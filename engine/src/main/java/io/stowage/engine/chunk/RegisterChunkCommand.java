@@ -13,6 +13,7 @@ import io.stowage.engine.command.ReportedCapabilities;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
+import io.stowage.engine.state.ClusterTable.Provenance;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.NodeTable;
@@ -96,7 +97,11 @@ public final class RegisterChunkCommand {
             final boolean storesId = registerChunk.keepsId() == BooleanType.TRUE;
             switch (identity.identify(command, occupant, storesId, registerChunk.emptyDisk() == BooleanType.TRUE)) {
                 case NEW -> {
-                    if (identity.isAbandoned(command, occupant)) {
+                    if (storesId && sentId != 0 && cluster.provenance() == Provenance.UNPROVEN) {
+                        // Only an earlier state of this cluster can have given the disk its ID.
+                        cluster.markLost(sentId);
+                        replies.send(command, ResultCode.NOT_READY, Reason.STATE_LOST, 0, cluster.forgottenChunkId());
+                    } else if (identity.isAbandoned(command, occupant)) {
                         replaceAbandoned(command, node, occupant, namesPool ? pool : chunks.pool(occupant));
                     } else {
                         create(command, node, occupant, pool);

@@ -7,6 +7,7 @@ import io.stowage.codecs.RaiseLevelDecoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.ServerStartDecoder;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetPoolConfigDecoder;
@@ -42,6 +43,7 @@ public final class ClusterCommands {
     private final ResetPoolConfigDecoder resetPoolConfig = new ResetPoolConfigDecoder();
     private final RaiseLevelDecoder raiseLevel = new RaiseLevelDecoder();
     private final RaiseChunkIdsDecoder raiseChunkIds = new RaiseChunkIdsDecoder();
+    private final ServerStartDecoder serverStart = new ServerStartDecoder();
 
     public ClusterCommands(final Tables tables, final CandidateIndex candidates, final Replies replies) {
         this.tables = tables;
@@ -90,6 +92,20 @@ public final class ClusterCommands {
     public void raiseChunkIds(final CommandContext command) {
         raiseChunkIds.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
         cluster.raiseChunkIds((int) raiseChunkIds.firstNewChunk());
+        cluster.markEstablished();
+    }
+
+    /**
+     * Prepares for disks that know more than this state. A state without chunks may have replaced a lost one, and any
+     * other may have been rolled back with its machine.
+     */
+    public void serverStart(final CommandContext command) {
+        serverStart.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
+        if (cluster.peekChunkId() == 1 && tables.chunks.count() == 0) {
+            cluster.markUnproven();
+        } else {
+            cluster.skipChunkIdsTo((int) serverStart.firstNewChunk());
+        }
     }
 
     /** Stores the licence limits supplied by the service manager. */

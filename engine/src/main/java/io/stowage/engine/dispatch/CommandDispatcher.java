@@ -51,6 +51,7 @@ import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.RevokeDecoder;
+import io.stowage.codecs.ServerStartDecoder;
 import io.stowage.codecs.SessionClosedDecoder;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
@@ -119,6 +120,7 @@ import io.stowage.engine.space.Reservations;
 import io.stowage.engine.space.Settlement;
 import io.stowage.engine.space.SpaceAccounting;
 import io.stowage.engine.spread.SpreadCommands;
+import io.stowage.engine.state.ClusterTable.Provenance;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.stop.StopCommands;
@@ -293,6 +295,7 @@ public final class CommandDispatcher {
      */
     public int answerUnlogged(final CommandContext command) {
         return tables.cluster.level() >= FeatureLevel.V0_2
+                        && tables.cluster.provenance() != Provenance.LOST
                         && Frame.templateId(command.buffer(), 0) == KeepAliveDecoder.TEMPLATE_ID
                         && CommandShape.check(command.buffer(), 0, command.length()) == Reason.NONE
                 ? unloggedKeepAlive.answer(command)
@@ -375,6 +378,11 @@ public final class CommandDispatcher {
                 sessionClosed.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
                 onSessionClosed(sessionClosed.sessionId());
             }
+            case ServerStartDecoder.TEMPLATE_ID -> {
+                if (tables.cluster.level() >= FeatureLevel.V0_9) {
+                    clusterCommands.serverStart(command);
+                }
+            }
             case RaiseChunkIdsDecoder.TEMPLATE_ID -> {
                 if (tables.cluster.level() >= FeatureLevel.V0_3) {
                     clusterCommands.raiseChunkIds(command);
@@ -430,6 +438,10 @@ public final class CommandDispatcher {
         if (command.header().clusterHigh() != tables.cluster.clusterHigh()
                 || command.header().clusterLow() != tables.cluster.clusterLow()) {
             replies.send(command, ResultCode.WRONG_CLUSTER);
+            return false;
+        }
+        if (tables.cluster.provenance() == Provenance.LOST) {
+            replies.send(command, ResultCode.NOT_READY, Reason.STATE_LOST, 0, tables.cluster.forgottenChunkId());
             return false;
         }
         return true;

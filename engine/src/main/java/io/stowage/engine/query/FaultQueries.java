@@ -67,6 +67,9 @@ final class FaultQueries {
 
     void faults(final CommandContext query) {
         ofHost.clear();
+        if (cluster.provenance() == ClusterTable.Provenance.LOST) {
+            ofHost.add(TroubleKind.STATE_LOST, 0).found = cluster.forgottenChunkId();
+        }
         host.accept(ofHost);
         addLimits();
         addIncompleteTables();

@@ -50,6 +50,7 @@ public final class Readiness {
             return;
         }
         cluster.newChunkIdsFrom((int) startAfresh.firstNewChunk());
+        cluster.markEstablished();
         for (final StartAfreshDecoder.EmsDecoder named = startAfresh.ems(); named.hasNext(); ) {
             final int id = (int) named.next().em();
             if (id != 0 && ems.findById(id) == RowTable.NONE && !ems.isFull()) {
@@ -128,6 +129,11 @@ public final class Readiness {
             replies.send(command, ResultCode.NOT_READY, Reason.REPORTS_MISSING, ems.count(), owed);
         }
         return owed == 0;
+    }
+
+    /** From its first grant on, the state has data to look after, and no stray disk may stop it. */
+    void onGrant() {
+        cluster.markEstablished();
     }
 
     /** Checks the count of outstanding reports. */

@@ -120,6 +120,9 @@ public final class ReservationSteps {
     /** Writes the pending grants to the tables. Call it after replying, so that the sender does not wait for this. */
     void end(final CommandContext command) {
         grant.close();
+        if (isAnyGranted) {
+            readiness.onGrant();
+        }
         senders.markSeen(command, em);
     }
 }

@@ -33,6 +33,10 @@ import io.stowage.engine.table.TableMemory;
  *  1288 topology version that was announced as stable, or 0
  *  from level 5 on:
  *  1296 start of the wait for reports after a restore; see RestoreWait
+ *  from level 9 on:
+ *  1304 {@link Provenance}                   1308 chunk ID that showed the state to be lost
+ *  1312 chunk ID to skip to, or 0            1316 number of skips since the last restore
+ *  1320 first ID and end of the ranges of chunk IDs before the last 64 skips
  * </pre>
  *
  * Times are in milliseconds of the log's clock, and sizes in bytes.
@@ -82,12 +86,20 @@ public final class ClusterTable extends RowTable {
     private static final int RESTORED_AT = REMOVED_IDS + KEPT_REMOVED_IDS * Integer.BYTES;
     private static final int STABLE_VERSION = RESTORED_AT + Long.BYTES;
     private static final int RESTORE_WAIT = STABLE_VERSION + Long.BYTES;
+    private static final int PROVENANCE = RESTORE_WAIT + Long.BYTES;
+    private static final int FORGOTTEN_CHUNK = PROVENANCE + Integer.BYTES;
+    private static final int SKIP_TO = FORGOTTEN_CHUNK + Integer.BYTES;
+    private static final int SKIPS = SKIP_TO + Integer.BYTES;
+    private static final int ID_RANGES = SKIPS + Integer.BYTES;
+    private static final int KEPT_ID_RANGES = 64;
+    private static final int END = ID_RANGES + KEPT_ID_RANGES * Long.BYTES;
+    private static final Provenance[] PROVENANCES = Provenance.values();
 
     /** The smoothing factor of the moving average of copy durations: each new copy has a weight of one over this. */
     private static final int MEAN_OF = 16;
 
     private static final int[] ROW_LENGTHS = {
-        REPOSITIONS, REMOVALS, STABLE_VERSION, RESTORE_WAIT, RESTORE_WAIT + Long.BYTES
+        REPOSITIONS, REMOVALS, STABLE_VERSION, RESTORE_WAIT, PROVENANCE, PROVENANCE, PROVENANCE, PROVENANCE, END
     };
 
     private final int row;
@@ -99,6 +111,16 @@ public final class ClusterTable extends RowTable {
         buffer.putInt(row + NEXT_NODE_ID, 1);
         buffer.putInt(row + NEXT_POOL_ID, 1);
         buffer.putInt(row + NEXT_DOMAIN_ID, 1);
+    }
+
+    /** Whether this state is the cluster's own, or an empty one that has taken its place. Stored by ordinal. */
+    public enum Provenance {
+        /** It has granted space, or it comes from a restore, a start afresh or an older feature level. */
+        ESTABLISHED,
+        /** It began empty and has granted nothing. A first start and a start on an empty volume look alike so far. */
+        UNPROVEN,
+        /** A disk has shown that the cluster had another state. This is final. */
+        LOST
     }
 
     /** The incrementally maintained counts of chunks by state. */
@@ -194,6 +216,44 @@ public final class ClusterTable extends RowTable {
     public void raiseChunkIds(final int chunkId) {
         final int next = buffer.getInt(row + NEXT_CHUNK_ID);
         newChunkIdsFrom(Integer.compareUnsigned(chunkId, next) > 0 ? chunkId : next + Limits.MAX_CHUNKS);
+        buffer.setMemory(row + SKIP_TO, END - SKIP_TO, (byte) 0);
+    }
+
+    /**
+     * Makes {@code chunkId} the next ID, in case the state was rolled back. The skip happens only when a chunk joins,
+     * so that restarts use up no IDs.
+     */
+    public void skipChunkIdsTo(final int chunkId) {
+        buffer.putInt(row + SKIP_TO, chunkId);
+    }
+
+    public Provenance provenance() {
+        return PROVENANCES[buffer.getInt(row + PROVENANCE)];
+    }
+
+    /** Records that the state is empty, although the cluster may not be new. A lost state stays lost. */
+    public void markUnproven() {
+        if (provenance() == Provenance.ESTABLISHED) {
+            buffer.putInt(row + PROVENANCE, Provenance.UNPROVEN.ordinal());
+        }
+    }
+
+    /** Ends the time in which a disk can show the state to be lost. A lost state stays lost. */
+    public void markEstablished() {
+        if (provenance() == Provenance.UNPROVEN) {
+            buffer.putInt(row + PROVENANCE, Provenance.ESTABLISHED.ordinal());
+        }
+    }
+
+    /** Records that a disk has an ID that this state has not assigned, so that the cluster had another state. */
+    public void markLost(final int chunkId) {
+        buffer.putInt(row + PROVENANCE, Provenance.LOST.ordinal());
+        buffer.putInt(row + FORGOTTEN_CHUNK, chunkId);
+    }
+
+    /** Returns the ID that was given to {@link #markLost}, or 0. */
+    public long forgottenChunkId() {
+        return Integer.toUnsignedLong(buffer.getInt(row + FORGOTTEN_CHUNK));
     }
 
     /**
@@ -373,14 +433,29 @@ public final class ClusterTable extends RowTable {
 
     /** Assigns the next chunk ID. IDs are not reused. */
     public int nextChunkId() {
+        final int skipTo = buffer.getInt(row + SKIP_TO);
+        if (Integer.compareUnsigned(skipTo, peekChunkId()) > 0) {
+            final int skips = buffer.getInt(row + SKIPS);
+            final int range = row + ID_RANGES + skips % KEPT_ID_RANGES * Long.BYTES;
+            buffer.putInt(range, buffer.getInt(row + FIRST_NEW_CHUNK));
+            buffer.putInt(range + Integer.BYTES, peekChunkId());
+            buffer.putInt(row + SKIPS, skips + 1);
+            newChunkIdsFrom(skipTo);
+        }
         return next(NEXT_CHUNK_ID);
     }
 
     /**
-     * Returns whether the chunk ID is in the range handed out since the last reset or restore, or ever if there was
+     * Returns whether the chunk ID is in a range handed out since the last reset or restore, or ever if there was
      * none. The chunk need not still exist.
      */
     public boolean hasAssignedChunkId(final int chunkId) {
+        for (int range = row + ID_RANGES; range < row + END; range += Long.BYTES) {
+            if (Integer.compareUnsigned(chunkId, buffer.getInt(range)) >= 0
+                    && Integer.compareUnsigned(chunkId, buffer.getInt(range + Integer.BYTES)) < 0) {
+                return true;
+            }
+        }
         return !isInheritedChunkId(chunkId) && Integer.compareUnsigned(chunkId, buffer.getInt(row + NEXT_CHUNK_ID)) < 0;
     }
 
@@ -410,7 +485,7 @@ public final class ClusterTable extends RowTable {
         return hasAssignedChunkId(chunkId);
     }
 
-    /** {@return the next chunk ID, without assigning it} */
+    /** {@return the end of the assigned chunk IDs, which is the next ID unless a skip is due} */
     public int peekChunkId() {
         return buffer.getInt(row + NEXT_CHUNK_ID);
     }

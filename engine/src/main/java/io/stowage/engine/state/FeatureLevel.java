@@ -149,6 +149,8 @@ public final class FeatureLevel {
      *
      * <ul>
      *   <li>The state records which settings were set.
+     *   <li>A state that began empty refuses all commands if a disk of an earlier state registers before its first grant.
+     *   <li>The first new chunk after the start of a single server skips IDs.
      * </ul>
      */
     public static final int V0_9 = 9;

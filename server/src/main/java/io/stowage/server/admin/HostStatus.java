@@ -1,5 +1,6 @@
 package io.stowage.server.admin;
 
+import io.stowage.engine.Engine;
 import io.stowage.server.driver.EmbeddedDriver;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.events.EventHistory;
@@ -11,12 +12,19 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The status that a host exposes to its admin listener, from the beginning of startup. The host writes it, and any
  * thread may read it.
  */
 public final class HostStatus {
+    private static final Logger LOGGER = LoggerFactory.getLogger(HostStatus.class);
+    private static final String AFTER_STATE_LOSS =
+            "a restore or a start afresh: the cluster has lost its state, because"
+                    + " it started empty and a disk has one of its chunk ids (docs/operating/backup.md)";
+
     public final StorageStatus storage = new StorageStatus();
     private final StateQueries queries = new StateQueries();
     private final LatencyHistogram batchTimes = new LatencyHistogram();
@@ -35,8 +43,19 @@ public final class HostStatus {
     private volatile @Nullable MemberEncryption encryption;
     private volatile @Nullable TlsListener tls;
     private volatile @Nullable EventHistory events;
+    private volatile boolean isStateLost;
 
     public HostStatus() {}
+
+    /** Publishes whether the engine refuses commands because the state is lost. Call on the engine's thread. */
+    public void observe(final Engine engine) {
+        if (engine.isStateLost() != isStateLost) {
+            isStateLost = engine.isStateLost();
+            if (isStateLost) {
+                LOGGER.error("every command is refused until {}", AFTER_STATE_LOSS);
+            }
+        }
+    }
 
     /**
      * Sets the source of the readiness status.
@@ -174,6 +193,9 @@ public final class HostStatus {
         final Throwable fault = failure.get();
         if (fault != null) {
             return "a restart, because it has stopped: " + fault.getMessage();
+        }
+        if (isStateLost) {
+            return AFTER_STATE_LOSS;
         }
         final String stalled = stalledStage.get();
         return stalled.isEmpty() ? notReadyReason.get() : stalled;

@@ -287,8 +287,8 @@ public enum Key {
             "How long starting members wait for all others before a majority continues without them. If it is not set, a majority with intact logs waits only five election timeouts."),
     CLUSTER_BOOTSTRAP_NEEDS_ALL(
             "cluster.bootstrap-needs-all",
-            bool(false),
-            "Whether empty members form a new cluster only if all members are running and empty. Otherwise a majority does."),
+            bool(true),
+            "Whether empty members form a new cluster only if all members are running and empty. Otherwise a majority does, even while a member with the state is down."),
     CLUSTER_LOG_TERM_BYTES(
             "cluster.log-term-bytes",
             smallSize(64 << 20),

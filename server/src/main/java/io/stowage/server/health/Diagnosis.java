@@ -68,7 +68,9 @@ public record Diagnosis(List<Finding> findings) {
         SegmentFindings.add(findings, seen);
         SpreadFindings.add(findings, seen.safety(), seen.settings());
         if (seen.status().chunks() == 0) {
-            findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
+            if (faults(seen, TroubleKind.STATE_LOST).findAny().isEmpty()) {
+                findings.add(Finding.of(HealthCode.NO_CHUNKS, "no chunks yet", List.of()));
+            }
         } else {
             addChunks(findings, seen);
             DiskFindings.add(findings, seen);

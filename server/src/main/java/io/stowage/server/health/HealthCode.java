@@ -95,6 +95,10 @@ public enum HealthCode {
             "start the daemon of the unknown chunk; if it is permanently gone, 'stowage chunk register ADDRESS:PORT --id CHUNK'. Do not remove the extent manager",
             Level.WARN,
             Level.ERROR),
+    STATE_LOST(
+            "The server or all members started empty, and a disk shows that the cluster had a state before. Every command is refused.",
+            "stop the servers. Mount their data directories if these still exist. Otherwise restore a backup, or start afresh; see docs/operating/backup.md",
+            Level.ERROR),
     REPORTS_AWAITED(
             "The server started with an empty state, and nothing is placed until all extent managers have reported.",
             "start those that are not running. Use 'stowage em remove EM' only for one that is permanently gone: its segments are no longer counted",

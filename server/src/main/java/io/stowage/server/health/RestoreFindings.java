@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates the finding for a state restored from a backup or copy, while some extent managers or chunks have not
- * reported since.
+ * Creates the findings for a lost state, and for one restored from a backup or copy while some extent managers or
+ * chunks have not reported since.
  */
 final class RestoreFindings {
     private RestoreFindings() {}
@@ -19,6 +19,11 @@ final class RestoreFindings {
         for (final TroubleRow fault : seen.faults()) {
             if (fault.kind() == TroubleKind.STATE_RESTORED) {
                 add(findings, seen, fault);
+            } else if (fault.kind() == TroubleKind.STATE_LOST) {
+                findings.add(Finding.of(
+                        HealthCode.STATE_LOST,
+                        "the cluster has lost its state: it started empty, but a disk is its chunk " + fault.found(),
+                        List.of()));
             }
         }
     }

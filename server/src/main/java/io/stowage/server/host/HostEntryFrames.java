@@ -7,6 +7,8 @@ import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RaiseChunkIdsEncoder;
 import io.stowage.codecs.RaiseLevelDecoder;
 import io.stowage.codecs.RaiseLevelEncoder;
+import io.stowage.codecs.ServerStartDecoder;
+import io.stowage.codecs.ServerStartEncoder;
 import io.stowage.codecs.SessionClosedDecoder;
 import io.stowage.codecs.SessionClosedEncoder;
 import io.stowage.codecs.StartAfreshEncoder;
@@ -43,6 +45,9 @@ public final class HostEntryFrames {
     private static final int TICK_BLOCK_LENGTH = FirstBlock.length(TickDecoder.class);
     private static final int CLOSED_BLOCK_LENGTH = FirstBlock.length(SessionClosedDecoder.class);
     private static final int LIMITS_BLOCK_LENGTH = FirstBlock.length(RaiseLevelDecoder.class, 6);
+    private static final int SERVER_START_VERSION = 9;
+    private static final int SERVER_START_BLOCK_LENGTH =
+            FirstBlock.length(ServerStartDecoder.class, SERVER_START_VERSION);
 
     /** The length in bytes of a {@code Tick}, the log entry that advances the engine's time. */
     public static final int TICK_LENGTH = HEADER_LENGTH + TICK_BLOCK_LENGTH;
@@ -58,6 +63,7 @@ public final class HostEntryFrames {
     private final SessionClosedEncoder closed = new SessionClosedEncoder();
     private final RaiseLevelEncoder raiseLevel = new RaiseLevelEncoder();
     private final RaiseChunkIdsEncoder raiseChunkIds = new RaiseChunkIdsEncoder();
+    private final ServerStartEncoder serverStart = new ServerStartEncoder();
     private final ChunksHeardEncoder chunksHeard = new ChunksHeardEncoder();
 
     public HostEntryFrames() {}
@@ -140,6 +146,19 @@ public final class HostEntryFrames {
     public int raiseChunkIds(final long firstNewChunk) {
         raiseChunkIds.wrapAndApplyHeader(buffer, 0, header).firstNewChunk(firstNewChunk);
         return HEADER_LENGTH + raiseChunkIds.encodedLength();
+    }
+
+    /**
+     * Encodes the entry that prepares the state for disks that know more than it does, from feature level 9 on.
+     *
+     * @param firstNewChunk the ID for the next new chunk; 0 if the state has assigned none.
+     * @return the frame length in bytes.
+     */
+    public int serverStart(final long firstNewChunk) {
+        writeHeader(ServerStartEncoder.TEMPLATE_ID, SERVER_START_BLOCK_LENGTH);
+        header.version(SERVER_START_VERSION);
+        serverStart.wrap(buffer, HEADER_LENGTH).firstNewChunk(firstNewChunk);
+        return HEADER_LENGTH + SERVER_START_BLOCK_LENGTH;
     }
 
     /**

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Chooses the first ID for new chunks after a restore or a restart from an empty state, when some assigned IDs may be
- * unknown.
+ * Chooses the first ID for new chunks when some assigned IDs may be unknown: after a restore, a start afresh, or any
+ * start of a single server, whose machine may have been rolled back.
  */
 public final class NewChunkIds {
     private static final long EPOCH_2020_MS = 1_577_836_800_000L;

@@ -4,8 +4,8 @@ import io.stowage.engine.Engine;
 import io.stowage.engine.command.LogPosition;
 import io.stowage.engine.command.ReplySink;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.LoopMeter;
-import io.stowage.server.admin.StateQueries;
 import io.stowage.server.events.EventHistory;
 import io.stowage.server.events.EventRecorder;
 import io.stowage.server.host.FullDiskReporter;
@@ -85,8 +85,9 @@ final class CommandLog implements JournalState, RequestBatch.Handler {
     /**
      * Answers the pending state query of another thread, if any, and returns the number answered. Call between batches.
      */
-    int answer(final StateQueries queries, final AccessControl access) {
-        return queries.answer(engine) + access.work(engine);
+    int answer(final HostStatus status, final AccessControl access) {
+        status.observe(engine);
+        return status.queries().answer(engine) + access.work(engine);
     }
 
     private void apply(final RequestBatch batch, final ReplySink replies) {

@@ -32,6 +32,10 @@ final class HostEntries {
         add(batch, frames.raiseChunkIds(firstNewChunk));
     }
 
+    void addServerStart(final RequestBatch batch, final long firstNewChunk) {
+        add(batch, frames.serverStart(firstNewChunk));
+    }
+
     void addAllSessionsClosed(final RequestBatch batch) {
         add(batch, frames.sessionClosed(HostEntryFrames.ALL_SESSIONS));
     }

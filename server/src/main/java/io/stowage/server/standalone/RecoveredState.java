@@ -124,10 +124,13 @@ record RecoveredState(
                         "{} is a copy, and upgrade.level = hold keeps a feature level that cannot handle that:"
                                 + " chunks that joined since it was made may get each other's ids; remove the setting before they start",
                         ctx.directory());
+            } else if (level >= FeatureLevel.V0_9 && mayBeOutdated(ctx, engine)) {
+                entries.addServerStart(batch, firstNewChunk(ctx, engine));
             }
             engine.levelHeldBy(ctx.upgradePolicy() == UpgradePolicy.HOLD ? Long.MIN_VALUE : 0);
             entries.addAllSessionsClosed(batch);
             log.process(batch, ReplySink.NONE, ctx.nanoClock().nanoTime());
+            status.observe(engine);
             if (ctx.journal().syncLevel() == SyncLevel.PROCESS) {
                 // Flush first: the mark file must not be updated before the cluster ID and the raised chunk IDs are
                 // durable.
@@ -206,6 +209,11 @@ record RecoveredState(
                         TimeUnit.NANOSECONDS.toMillis(ctx.nanoClock().nanoTime() - startNs));
             }
         }
+    }
+
+    /** No disk knows a UUID that was just generated, and a start afresh expects the old disks. */
+    private static boolean mayBeOutdated(final StandaloneServer.Context ctx, final Engine engine) {
+        return engine.isStarted() || (ctx.clusterId() != null && ctx.startAfresh().length == 0);
     }
 
     private static long firstNewChunk(final StandaloneServer.Context ctx, final Engine engine) {

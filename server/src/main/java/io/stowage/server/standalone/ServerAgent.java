@@ -2,10 +2,10 @@ package io.stowage.server.standalone;
 
 import io.aeron.Aeron;
 import io.aeron.Subscription;
+import io.stowage.server.admin.HostStatus;
 import io.stowage.server.admin.LoopMeter;
 import io.stowage.server.admin.ServerCounter;
 import io.stowage.server.admin.ServerCounters;
-import io.stowage.server.admin.StateQueries;
 import io.stowage.server.datagram.DatagramAdapter;
 import io.stowage.server.driver.MediaContext;
 import io.stowage.server.host.FeatureLevelUpgrade;
@@ -76,7 +76,7 @@ final class ServerAgent implements Agent {
     private final SessionSupervisor supervisor;
     private final RequestBatch batch;
     private final CommandLog log;
-    private final StateQueries stateQueries;
+    private final HostStatus status;
     private final AccessControl access;
     private final LoopMeter meter;
     private final MachineSetup machine;
@@ -123,7 +123,7 @@ final class ServerAgent implements Agent {
         this.supervisor = clients.supervisor();
         this.batch = state.batch();
         this.log = state.log();
-        this.stateQueries = host.status().queries();
+        this.status = host.status();
         this.access = ctx.sessions().access();
         this.meter = state.meter();
         this.machine = new MachineSetup(ctx.machine());
@@ -161,7 +161,7 @@ final class ServerAgent implements Agent {
             nextConductorNs = nowNs + CONDUCTOR_INTERVAL_NS;
             workCount += invokeAeron();
             log.readClock(batch);
-            workCount += log.answer(stateQueries, access);
+            workCount += log.answer(status, access);
             media.deserted(!supervisor.hasSessions());
             nowNs = nanoClock.nanoTime(); // exclude the work above from the batch time
         }

@@ -18,7 +18,6 @@ import io.stowage.server.cluster.log.LogState;
 import io.stowage.server.cluster.members.ListedHosts;
 import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.config.EncryptionMode;
-import io.stowage.server.config.Key;
 import io.stowage.server.config.MemberEndpoints;
 import io.stowage.server.encryption.MemberEncryption;
 import io.stowage.server.host.ServerSummary;
@@ -85,21 +84,16 @@ class MemberJoinTest {
     }
 
     @Test
-    void shouldFormNoClusterWithoutEveryMemberIfBootstrapNeedsAll() {
+    void shouldFormNoClusterWithoutEveryMember() {
         try (TestCluster cluster = new TestCluster(directory, 3, Secrets.NONE)) {
-            final IntFunction<ClusterMember> start = id -> {
-                final ClusterMemberContext ctx = cluster.context(id);
-                ctx.config().set(Key.CLUSTER_BOOTSTRAP_NEEDS_ALL, true);
-                return cluster.start(id, ctx);
-            };
-            final ClusterMember first = start.apply(0);
-            final long timeoutNs = start.apply(1).context().elections().startupCanvassTimeoutNs();
+            final ClusterMember first = cluster.start(0);
+            final long timeoutNs = cluster.start(1).context().elections().startupCanvassTimeoutNs();
             final long startNs = System.nanoTime();
             cluster.await(() -> System.nanoTime() - startNs > timeoutNs * 5 / 4, "the timeout does not pass");
 
             assertThat(first.notReadyReason()).startsWith("the other members");
 
-            final ClusterMember last = start.apply(2);
+            final ClusterMember last = cluster.start(2);
             cluster.await(() -> last.notReadyReason().isEmpty(), "all members together form no cluster");
         }
     }

@@ -80,17 +80,22 @@ public final class Serve implements Runnable {
         }
         final Settings settings = options.settings();
         final Path directory = options.directory().create();
+        final StartRecord record =
+                new StartRecord(configurationDirectory, directory, settings.string(Key.SERVER_CLUSTER_ID));
         if (!settings.string(Key.TLS_ENDPOINT).isBlank()) {
             TlsCiphers.installInBackground();
         }
         if (!settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {
-            serveAsMember(settings, directory);
+            serveAsMember(settings, directory, record);
             return;
         }
         if (member != null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--member needs cluster.members in the configuration; 'stowage init --members' writes it");
+        }
+        if (afresh.length == 0) {
+            record.requireState();
         }
         try (Running running = options.running();
                 StartupLock startup = StartupLock.acquire(directory);
@@ -102,6 +107,7 @@ public final class Serve implements Runnable {
             if (afresh.length > 0) {
                 terminal.error(defaultsWarning());
             }
+            record.write(server.clusterId());
             startup.release();
             terminal.line(readyMessage(server));
             terminal.flush();
@@ -120,7 +126,7 @@ public final class Serve implements Runnable {
                 + " 'stowage export' reads them from any copy of the old directory (docs/operating/backup.md)";
     }
 
-    private void serveAsMember(final Settings settings, final Path directory) {
+    private void serveAsMember(final Settings settings, final Path directory, final StartRecord record) {
         if (afresh.length > 0) {
             throw new ParameterException(spec.commandLine(), "--afresh applies only to a standalone server");
         }
@@ -130,6 +136,7 @@ public final class Serve implements Runnable {
                 ReadinessReporter readiness = ReadinessReporter.start();
                 ExitDeadline deadline = ExitDeadline.start("member", terminal);
                 ClusterMember server = ClusterMember.launch(ServerSettings.memberContext(settings, directory, member)
+                        .hasServedBefore(record.exists())
                         .errorHandler(deadline))) {
             terminal.line("member " + server.memberId() + " of cluster "
                     + server.context().clusterId() + " from " + directory + " on UDP "
@@ -138,6 +145,9 @@ public final class Serve implements Runnable {
             while (running.shouldContinue() && server.isRunning()) {
                 if (!server.isStarting()) {
                     startup.release();
+                }
+                if (server.notReadyReason().isEmpty()) {
+                    record.write(server.context().clusterId());
                 }
                 readiness.report(server.notReadyReason());
                 running.sleep(WATCH_INTERVAL_NS);

@@ -35,6 +35,7 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     private @Nullable MemberEndpoints members;
     private @Nullable Path firstState;
     private boolean isFirstStateCopy;
+    private boolean hasServedBefore;
     private int memberId;
 
     /** Creates a context with default settings. The directory, cluster ID and members must still be set. */
@@ -138,6 +139,17 @@ public final class ClusterMemberContext extends HostContext<ClusterMemberContext
     /** {@return whether the initial state is a copy that may lack recently registered chunks} */
     public boolean isFirstStateCopy() {
         return isFirstStateCopy;
+    }
+
+    /** Sets whether this member is known to have served. If its directory is empty, it then forms no new cluster. */
+    public ClusterMemberContext hasServedBefore(final boolean value) {
+        requireNotConcluded();
+        hasServedBefore = value;
+        return this;
+    }
+
+    public boolean hasServedBefore() {
+        return hasServedBefore;
     }
 
     public ClusterMemberContext node(final String value) {

@@ -48,7 +48,7 @@ public record JoinRules(int size, PeerState own, List<PeerState> peers, List<Pee
             return leader.get();
         }
         final boolean isWaitOver = hasWaitedForAll || 1 + peers.size() == size;
-        if (!own.hasHistory() && lastKnown.stream().filter(own::isOfSameCluster).noneMatch(PeerState::hasHistory)) {
+        if (knowsNoHistory()) {
             return isWaitOver && reachesMajority()
                     ? new Join(own.identity(), false)
                     : new Wait("the other members, to learn whether the cluster has a log");
@@ -73,6 +73,12 @@ public record JoinRules(int size, PeerState own, List<PeerState> peers, List<Pee
         return isWaitOver && isNext
                 ? new Join(own.identity(), true)
                 : new Wait("the other members, so that the most complete log wins");
+    }
+
+    /** Returns whether neither this member nor any that has replied has a log, so that to join is to form a cluster. */
+    public boolean knowsNoHistory() {
+        return !own.hasHistory()
+                && lastKnown.stream().filter(own::isOfSameCluster).noneMatch(PeerState::hasHistory);
     }
 
     /**

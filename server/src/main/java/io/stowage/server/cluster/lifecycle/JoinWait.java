@@ -2,6 +2,7 @@ package io.stowage.server.cluster.lifecycle;
 
 import io.stowage.server.cluster.join.JoinRules;
 import io.stowage.server.cluster.join.PeerState;
+import io.stowage.server.cluster.lifecycle.MemberSettings.Bootstrap;
 import io.stowage.server.cluster.log.LogState.Condition;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +51,14 @@ final class JoinWait {
         if (isLogComplete(seen) && rules.confirmedLeader().isEmpty()) {
             return new JoinRules.Wait("a leader to fetch the state from");
         }
-        final boolean mayLeaveOutMembers = seen.own().hasHistory() || !settings.bootstrapNeedsAll();
+        if (settings.bootstrap() == Bootstrap.NEVER
+                && rules.knowsNoHistory()
+                && rules.confirmedLeader().isEmpty()) {
+            return new JoinRules.Wait(
+                    "a member that has the state, because this one has served before; if none is left,"
+                            + " restore the state or start afresh, as docs/operating/backup.md describes");
+        }
+        final boolean mayLeaveOutMembers = seen.own().hasHistory() || settings.bootstrap() == Bootstrap.WITH_MAJORITY;
         return rules.decide(isStartupOver(nowNs) && mayLeaveOutMembers);
     }
 

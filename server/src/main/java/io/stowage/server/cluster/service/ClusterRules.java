@@ -91,6 +91,9 @@ final class ClusterRules {
             // A later release's level stops this member at the leader's message below, which names that release.
             final int level = Math.min(initial.level(), FeatureLevel.NEWEST);
             raise(level, FeatureLevel.release(level), initial.limits(), timestamp);
+            if (level >= FeatureLevel.V0_9) {
+                entries.applyOwn(timestamp, entries.hostFrames().serverStart(0));
+            }
             if (replies.isLeading()) {
                 // A member that joins late and lacks this level stops at this message.
                 host.hashPublisher().raiseLevel(engine.level(), initial.limits());

@@ -357,6 +357,7 @@ public final class StowageService implements ClusteredService {
                 + ctx.sessions().access().work(engine)
                 + (chunkFeed == null ? 0 : chunkFeed.work(nowNs))
                 + host.status().queries().answer(engine);
+        host.status().observe(engine);
         progress.logPosition(cluster().logPosition());
         termLogger.poll();
         if (workCount > 0) {

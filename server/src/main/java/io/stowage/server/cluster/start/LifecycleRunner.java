@@ -6,6 +6,7 @@ import io.stowage.server.cluster.config.ElectionContext;
 import io.stowage.server.cluster.lifecycle.MemberLifecycle;
 import io.stowage.server.cluster.lifecycle.MemberObservation;
 import io.stowage.server.cluster.lifecycle.MemberSettings;
+import io.stowage.server.cluster.lifecycle.MemberSettings.Bootstrap;
 import io.stowage.server.cluster.lifecycle.MemberState;
 import io.stowage.server.config.Key;
 import io.stowage.server.lifecycle.PeriodicTask;
@@ -44,10 +45,17 @@ final class LifecycleRunner implements AutoCloseable {
                 elections.startupCanvassTimeoutNs(),
                 elections.longestCandidateTimeoutNs(),
                 CatchUpBackoff.LONGEST_NS,
-                ctx.config().isTrue(Key.CLUSTER_BOOTSTRAP_NEEDS_ALL),
+                bootstrap(ctx),
                 Math.max(FETCH_BYTES, keepBytes),
                 ctx.directory().toString(),
                 ctx.members().toString());
+    }
+
+    private static Bootstrap bootstrap(final ClusterMemberContext ctx) {
+        if (ctx.hasServedBefore()) {
+            return Bootstrap.NEVER;
+        }
+        return ctx.config().isTrue(Key.CLUSTER_BOOTSTRAP_NEEDS_ALL) ? Bootstrap.WITH_ALL : Bootstrap.WITH_MAJORITY;
     }
 
     /** Takes steps on the caller's thread until the member votes, or has to wait for others. Throws if it cannot start. */

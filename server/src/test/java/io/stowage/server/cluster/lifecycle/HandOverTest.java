@@ -27,8 +27,10 @@ class HandOverTest {
             getClass().getClassLoader(),
             new Class<?>[] {MemberActions.class},
             (_, _, _) -> CompletableFuture.completedFuture(Set.of(1, 2)));
-    private final HandOver handOver =
-            new HandOver(new MemberSettings(0, 3, 1, 1, 1, 1, 10, false, 1, "", ""), twoFollowers, transfer);
+    private final HandOver handOver = new HandOver(
+            new MemberSettings(0, 3, 1, 1, 1, 1, 10, MemberSettings.Bootstrap.WITH_ALL, 1, "", ""),
+            twoFollowers,
+            transfer);
 
     @Test
     void shouldRefuseATransferWhileAFollowerIsAboutToRestart() {

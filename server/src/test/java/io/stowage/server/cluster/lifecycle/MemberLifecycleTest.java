@@ -38,7 +38,7 @@ class MemberLifecycleTest {
             });
 
     private final MemberLifecycle lifecycle = new MemberLifecycle(
-            new MemberSettings(0, 3, 1, 1, 1, 1, 10, false, 1, "", ""),
+            new MemberSettings(0, 3, 1, 1, 1, 1, 10, MemberSettings.Bootstrap.WITH_ALL, 1, "", ""),
             hangingMarkers,
             new LeadershipTransfer(() -> {}),
             new Candidacy(1),

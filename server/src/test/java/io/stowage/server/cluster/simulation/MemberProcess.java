@@ -65,7 +65,7 @@ final class MemberProcess {
                 World.nanos(World.STARTUP_TIMEOUT_MS),
                 World.nanos(1_000),
                 World.nanos(10_000),
-                false,
+                MemberSettings.Bootstrap.WITH_ALL,
                 FETCH_ENTRIES,
                 "data",
                 "");
