@@ -7,6 +7,7 @@ include(cmake/Codecs.cmake)
 
 add_library(
   stowage STATIC
+  src/boot_id.cpp
   src/chunk_client.cpp
   src/chunk_driver.cpp
   src/chunk_frames.cpp

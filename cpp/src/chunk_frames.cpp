@@ -84,12 +84,13 @@ Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration
     return {lengthOf(message), correlationId};
 }
 
-Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabilities, std::int64_t fence,
+Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabilities, std::int64_t bootId, std::int64_t fence,
                         const Measurement &measured) {
     auto message = blank<codecs::KeepAlive>(buffer);
     message.chunk(identity.sender)
         .fence(fence)
         .capabilities(capabilities)
+        .bootId(bootId)
         .readIops(measured.readIops)
         .writeIops(measured.writeIops)
         .readBytesPerSecond(measured.readBytesPerSecond)

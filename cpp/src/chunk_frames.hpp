@@ -13,7 +13,7 @@ struct Encoded {
 /// Each encodes what a chunk sends at the begin of a buffer of Session::kMaxFrameLength.
 Encoded encodeRegisterNode(char *buffer, Identity &identity, const Registration &registration);
 Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration &registration, bool keepsId, bool isDiskEmpty);
-Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabilities, std::int64_t fence,
+Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabilities, std::int64_t bootId, std::int64_t fence,
                         const Measurement &measured);
 
 /// The replies to these are not awaited. They return the frame's length.

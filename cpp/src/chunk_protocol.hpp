@@ -1,5 +1,6 @@
 #pragma once
 
+#include "boot_id.hpp"
 #include "frame.hpp"
 
 #include <stowage/chunk_client.hpp>
@@ -63,6 +64,7 @@ private:
     const ChunkClient::Context &context_;
     Identity &identity_;
     Transport &transport_;
+    std::int64_t bootId_ = kernelBootId();
     ChunkState state_ = ChunkState::Disconnected;
     std::optional<Measurement> latest_;
     std::int64_t newestFence_ = -1;

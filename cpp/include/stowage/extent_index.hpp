@@ -17,6 +17,10 @@ public:
     ExtentIndex &operator=(const ExtentIndex &) = delete;
     ~ExtentIndex() = default;
 
+    /// Sets how many replicas a write needs, so that no stop is approved that leaves fewer. The default, 0, is half of an extent's
+    /// replicas, rounded up. An extent with fewer replicas needs all, and an erasure code needs k. Call it before reportSpread().
+    void writeQuorum(std::size_t replicas);
+
     /// Adds an extent, or replaces the one with this id and keeps its attachment. `needed` segments hold all its data: 1 for
     /// replicas, k for an erasure code. `chunks` has the chunk of each segment, 1 to 63 of them. Bit n of `stale` is set if segment
     /// n has missed a write or is gone from its disk. Throws std::invalid_argument, and changes nothing, for an impossible extent.

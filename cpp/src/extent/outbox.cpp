@@ -341,7 +341,7 @@ Offer Outbox::reportSpread(const SpreadReport &report) {
         auto &checks = message.checksCount(field(report.answers.size()));
         for (const SpreadReport::Answer &answer : report.answers) {
             checks.next().check(field(answer.check)).example(field(answer.example)).unreadable(field(answer.unreadable));
-            checks.unverified(field(answer.unverified)).lastCopy(field(answer.lastCopy));
+            checks.unverified(field(answer.unverified)).lastCopy(field(answer.lastCopy)).unwritable(field(answer.unwritable));
         }
     });
 }

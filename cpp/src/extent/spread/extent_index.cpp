@@ -9,6 +9,10 @@ namespace stowage {
 
 ExtentIndex::ExtentIndex() : records_(std::make_shared<ExtentRecords>()) {}
 
+void ExtentIndex::writeQuorum(std::size_t replicas) {
+    records_->writeQuorum = static_cast<int>(std::min<std::size_t>(replicas, ExtentRecord::kMaxWidth));
+}
+
 void ExtentIndex::put(std::uint64_t id, Tier::Value tier, std::size_t needed, const std::vector<std::uint32_t> &chunks,
                       std::uint64_t stale) {
     if (needed < 1 || needed > chunks.size() || chunks.size() > ExtentRecord::kMaxWidth) {

@@ -3,6 +3,7 @@
 
 #include <stowage/space.hpp>
 
+#include <algorithm>
 #include <unordered_map>
 
 namespace stowage {
@@ -52,6 +53,17 @@ public:
 
     /// Called with -1 before a record changes or is removed, and with 1 after it has changed or was added.
     std::function<void(std::size_t bucket, ExtentRecord, int sign)> observer;
+
+    /// How many replicas a write needs; 0 for half of them.
+    int writeQuorum = 0;
+
+    /// How many segments a write needs beyond those that a read needs.
+    [[nodiscard]] int writeMargin(ExtentRecord record) const {
+        if (record.needed() > 1) {
+            return 0;
+        }
+        return (writeQuorum == 0 ? (record.width() + 1) / 2 : std::min(writeQuorum, record.width())) - 1;
+    }
 
     /// Sixteen consecutive ids share a bucket, so that new extents do not each miss the cache.
     static std::size_t bucketOf(std::uint64_t id) { return static_cast<std::size_t>((id >> 4U) * 0x9E3779B97F4A7C15 >> 52); }

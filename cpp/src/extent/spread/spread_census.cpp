@@ -50,7 +50,7 @@ void SpreadCensus::count(std::size_t bucket, ExtentRecord record, int sign) {
     const unsigned checks = extent.isReadable() ? extent.stopping() : 0;
     for (int check = 0; check < kChecks; check++) {
         if ((checks >> check & 1) != 0) {
-            answer(check, extent, sign);
+            answer(check, extent, index_.writeMargin(record), sign);
         }
     }
 }
@@ -82,7 +82,7 @@ std::vector<SpreadReport::Answer> SpreadCensus::answers() const {
     for (int check = 0; check < kChecks; check++) {
         if ((view_.checks() >> check & 1) != 0) {
             const Answer &each = answers_[check];
-            all.push_back({check, each.unreadable, each.unverified, each.lastCopy, each.unreadable > 0 ? each.example : 0});
+            all.push_back({check, each.unreadable, each.unverified, each.lastCopy, each.unwritable, each.unreadable > 0 ? each.example : 0});
         }
     }
     return all;
@@ -97,7 +97,7 @@ SpreadReport::Row &SpreadCensus::row(std::uint32_t pool, Tier::Value tier) {
     return rows_.emplace_back(SpreadReport::Row{pool, tier});
 }
 
-void SpreadCensus::answer(int check, const ExtentSpread &extent, int sign) {
+void SpreadCensus::answer(int check, const ExtentSpread &extent, int writeMargin, int sign) {
     Answer &counts = answers_[check];
     const int spare = extent.spareAfterStop(check, false);
     if (spare < 0) {
@@ -106,7 +106,11 @@ void SpreadCensus::answer(int check, const ExtentSpread &extent, int sign) {
             counts.example = extent.id();
         }
         counts.hasExample = sign > 0 || (counts.hasExample && counts.example != extent.id());
-    } else if (extent.spareAfterStop(check, true) < 0) {
+        return;
+    }
+    const bool isWritable = spare >= writeMargin;
+    counts.unwritable += isWritable ? 0 : sign;
+    if (extent.spareAfterStop(check, true) < (isWritable ? writeMargin : 0)) {
         counts.unverified += sign;
     } else if (spare == 0) {
         counts.lastCopy += sign;

@@ -55,7 +55,7 @@ private:
     };
 
     SpreadReport::Row &row(std::uint32_t pool, Tier::Value tier);
-    void answer(int check, const ExtentSpread &extent, int sign);
+    void answer(int check, const ExtentSpread &extent, int writeMargin, int sign);
 
     const ExtentRecords &index_;
     const FleetView view_;

@@ -21,7 +21,7 @@ std::vector<std::uint64_t> outlineOf(const SpreadReport &report) {
     }
     for (const SpreadReport::Answer &answer : report.answers) {
         outline.insert(outline.end(), {static_cast<std::uint64_t>(answer.check), answer.example});
-        addCounts(answer.unreadable, answer.unverified, answer.lastCopy);
+        addCounts(answer.unreadable, answer.unverified, answer.lastCopy, answer.unwritable);
     }
     return outline;
 }

@@ -49,6 +49,7 @@ struct SpreadReport {
         int unreadable = 0;
         int unverified = 0;
         int lastCopy = 0;
+        int unwritable = 0;
         std::uint64_t example = 0;
     };
 

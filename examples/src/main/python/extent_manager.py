@@ -34,6 +34,7 @@ Replica = tuple[int, int]  # an extent and a chunk
 
 SPACE_CLASS: Json = {"tier": "CAPACITY", "provision": "THICK"}
 REPLICAS = 3
+WRITE_QUORUM = (REPLICAS + 1) // 2
 BATCH = 16
 CHUNKS_PER_REQUEST = 256
 MAX_CHUNK_ID = 2**31 - 1
@@ -394,7 +395,8 @@ class ExtentManager:
                 }
                 lost = [extent for extent, n in left.items() if n == 0]
                 last = list(left.values()).count(1)
-                checks.append({"check": check, "unreadable": len(lost), "lastCopy": last, "example": min(lost, default=0)})
+                answer = {"check": check, "unreadable": len(lost), "lastCopy": last, "example": min(lost, default=0)}
+                checks.append(answer | {"unwritable": sum(0 < n < WRITE_QUORUM for n in left.values())})
         self.post("reportSpread", safetyVersion=self.safety_version, rows=[row] if copies else [], checks=checks)
 
     def serve(self, wanted: int) -> None:

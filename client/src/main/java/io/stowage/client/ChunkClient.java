@@ -9,6 +9,7 @@ import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.client.chunk.DiskRequest;
 import io.stowage.client.chunk.WrongDiskException;
+import io.stowage.client.chunk.internal.BootId;
 import io.stowage.client.chunk.internal.ChunkProtocol;
 import io.stowage.client.frame.FrameHandler;
 import io.stowage.client.internal.files.IdentityFile;
@@ -54,6 +55,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         this.registration = registration;
         identityFile = context.directory == null ? null : new IdentityFile(context.directory, storedIdentity);
         protocol = ChunkProtocol.create(context.settings, registration, link.identity(), context.probe, listener);
+        protocol.bootId(context.bootId);
         if (storedIdentity == null && context.isDiskEmpty()) {
             protocol.emptyDisk();
         }
@@ -354,6 +356,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         private @Nullable Boolean emptyDisk;
         private @Nullable ChunkProbe probe;
         private ChunkListener listener = new ChunkListener() {};
+        private long bootId = BootId.ofKernel();
 
         /** Creates a context with default settings. A registration must be set before use. */
         public Context() {}
@@ -378,6 +381,18 @@ public final class ChunkClient implements Agent, AutoCloseable {
          */
         public Context settings(final ChunkSettings values) {
             settings = values;
+            return this;
+        }
+
+        /**
+         * Sets the number by which {@code stowage node roll} recognises a reboot. By default it comes from the boot ID of
+         * Linux, so set it only on another system, or if the disk is in another machine than the daemon.
+         *
+         * @param id a positive number that changes when the machine reboots, and only then.
+         * @return this context.
+         */
+        public Context bootId(final long id) {
+            bootId = id;
             return this;
         }
 

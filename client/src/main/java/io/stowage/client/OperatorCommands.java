@@ -235,15 +235,31 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Starts or ends the maintenance of a node.
+     * Starts or ends the maintenance of a node. It starts only if all data stays readable and writable without the node.
+     * Repeat the command while the result is {@code NOT_READY}, because the extent managers are still counting.
      *
      * @param node the node id.
-     * @param untilMs the end time, in milliseconds of the log's clock; 0 for no end time.
+     * @param untilMs the end time, in milliseconds of the log's clock; 0 for one hour from now.
      * @param on true to start maintenance, false to end it.
      * @return the correlation id, or a negative {@link OfferCode}.
      */
     public long maintenance(final int node, final long untilMs, final boolean on) {
         return send(begin(new MaintenanceEncoder()).node(node).until(untilMs).on(bool(on)));
+    }
+
+    /**
+     * Starts the maintenance of a node even if data depends on it. This is audited.
+     *
+     * @param node the node id.
+     * @param untilMs the end time, in milliseconds of the log's clock; 0 for one hour from now.
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long forceMaintenance(final int node, final long untilMs) {
+        return send(begin(new MaintenanceEncoder())
+                .node(node)
+                .until(untilMs)
+                .on(bool(true))
+                .force(bool(true)));
     }
 
     /**

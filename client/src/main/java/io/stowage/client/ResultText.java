@@ -162,6 +162,13 @@ public final class ResultText {
             case STOP_LOCK_HELD ->
                 "another operation holds the stop lock for " + Math.ceilDiv(found, 1_000)
                         + " s more; wait for it to end";
+            case STOP_CHECK_PENDING -> "the extent managers are checking whether the node may stop; ask again";
+            case STOP_UNSAFE ->
+                "without the node, " + found + (found == 1 ? " extent" : " extents") + " of extent manager " + expected
+                        + " could not be read or written; wait for the other nodes and for repairs, or drain the node";
+            case STOP_NOT_KNOWN ->
+                "extent manager " + expected + " has not confirmed that its data stays readable and writable without"
+                        + " the node; 'stowage node may-stop' shows why";
             case UNKNOWN_DOMAIN -> "there is no zone, rack or brick " + found + "; 'stowage topology show' lists them";
             case EMPTY -> "the request is empty; add an item";
             // A small 'expected' need not be a limit: for an inconsistent report row it is the segment count.

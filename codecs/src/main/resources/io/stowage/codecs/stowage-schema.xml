@@ -180,11 +180,11 @@
       <validValue name="HOLD" description="Takes or renews the stop lock, puts the nodes into maintenance, and asks. The maintenance is undone unless the owner gets YES within 30 s">2</validValue>
       <validValue name="RELEASE" description="Ends the check, the lock and the maintenance of this owner">3</validValue>
     </enum>
-    <enum name="StopAnswer" encodingType="uint8" sinceVersion="4" description="Whether all readable data stays readable if a set of nodes stops">
+    <enum name="StopAnswer" encodingType="uint8" sinceVersion="4" description="Whether all readable data stays readable and writable if a set of nodes stops">
       <validValue name="NOT_KNOWN" description="An extent manager cannot answer, or has not answered within 30 s">0</validValue>
       <validValue name="PENDING" description="Extent managers are counting; send the command again">1</validValue>
-      <validValue name="YES" description="All readable data stays readable">2</validValue>
-      <validValue name="NO" description="Some data would become unreadable">3</validValue>
+      <validValue name="YES" description="All readable data stays readable. From feature level 9 on it also keeps its write quorum, unless allowBlockedWrites is set">2</validValue>
+      <validValue name="NO" description="Some data would become unreadable, or fall below its write quorum">3</validValue>
     </enum>
     <enum name="StopBasis" encodingType="uint8" sinceVersion="4" description="What is known about the data of one extent manager on a set of nodes">
       <validValue name="COUNTED" description="The extent manager has counted its extents for this check">0</validValue>
@@ -199,6 +199,7 @@
       <validValue name="OTHERS_UNAVAILABLE" description="The extent manager sends no counts, and has data on other chunks that are not in service">9</validValue>
       <validValue name="UNEXPLAINED_SEGMENTS" sinceVersion="6" description="A chunk of the set holds segments that the extent manager's table does not account for">10</validValue>
       <validValue name="LISTING_DISKS" sinceVersion="6" description="The extent manager has just started and is still listing the disks">11</validValue>
+      <validValue name="WRITES_NOT_COUNTED" sinceVersion="9" description="The extent manager has counted no extent that would become unreadable. It does not count those below their write quorum, and there may be some">12</validValue>
     </enum>
     <enum name="CommandKind" encodingType="uint8" description="Internal I/O whose slots are divided among extent managers">
       <validValue name="RECOVER" description="Rebuilding a missing segment">0</validValue>
@@ -454,6 +455,9 @@
       <validValue name="SPREAD_NOT_IMPROVED" sinceVersion="4" description="The segment stays: no chunk that would spread its extent better can take it and stay below HIGH_WATER_PPM">87</validValue>
       <validValue name="SPREAD_REPAIR_SUSPENDED" sinceVersion="4" description="Moves are paused, or the topology has changed within TOPOLOGY_STABLE_MS; ask again later">88</validValue>
       <validValue name="STOP_LOCK_HELD" sinceVersion="4" description="Another owner holds the stop lock; expected: that owner, found: milliseconds until it expires">89</validValue>
+      <validValue name="STOP_CHECK_PENDING" sinceVersion="9" description="With NOT_READY: the extent managers are counting what depends on the node; send the command again">150</validValue>
+      <validValue name="STOP_UNSAFE" sinceVersion="9" description="Without the node, data would become unreadable or fall below its write quorum. Expected: an extent manager; found: how many of its extents">151</validValue>
+      <validValue name="STOP_NOT_KNOWN" sinceVersion="9" description="It is not known whether all data stays readable and writable without the node. Expected: an extent manager; found: its StopBasis">152</validValue>
       <validValue name="UNKNOWN_DOMAIN" sinceVersion="4" description="No such zone, rack or brick; found: the id">90</validValue>
       <validValue name="ELEVATE_LOAD_EXCEEDED" sinceVersion="4" description="The pool's PERFORMANCE tier would pass ELEVATE_LOAD_PPM; expected: bytes that are left below it, found: bytes of one extent">91</validValue>
       <validValue name="LOCAL_NODE_UNAVAILABLE" sinceVersion="4" description="The replica stays: the volume's node has one already, or has no chunk that can take it and stay at or below LOCALITY_LOAD_PPM">92</validValue>
@@ -653,11 +657,12 @@
     <field name="node" id="2" type="uint32" description="Node id"/>
   </sbe:message>
 
-  <sbe:message name="Maintenance" id="23" description="Starts or ends the maintenance of a node, during which its chunks are isolated">
+  <sbe:message name="Maintenance" id="23" description="Starts or ends the maintenance of a node, during which its chunks are isolated. From feature level 9 on, a start needs a stop check with the answer YES: repeat it while the result is NOT_READY">
     <field name="header" id="1" type="CommandHeader" description="Cluster, sender, correlation"/>
     <field name="node" id="2" type="uint32" description="Node id"/>
-    <field name="until" id="3" type="int64" description="End, milliseconds of the log's clock; 0: until ended by an operator"/>
+    <field name="until" id="3" type="int64" description="End, milliseconds of the log's clock; 0: in one hour, or never below feature level 9"/>
     <field name="on" id="4" type="BooleanType" description="TRUE starts maintenance, FALSE ends it"/>
+    <field name="force" id="5" type="BooleanType" presence="optional" sinceVersion="9" description="Start it without a stop check; audited"/>
   </sbe:message>
 
   <sbe:message name="RegisterChunk" id="24" description="Registers a chunk; idempotent by ip and port. An unknown node is created">
@@ -763,6 +768,7 @@
     <field name="diskName" id="33" type="DeviceName" sinceVersion="3" description="Device name on the node, such as nvme3n1"/>
     <field name="loadMeasured" id="34" type="BooleanType" sinceVersion="4" description="The chunk measures its IOPS and bandwidth, so four zeros mean idle. Otherwise they mean unknown"/>
     <field name="diskExtendedWarnings" id="35" type="uint8" sinceVersion="5" description="NVMe critical warning bits whose values mean something else in diskWarnings: 64 indeterminate personality state, 128 reserved by NVMe. Ignored below feature level 5"/>
+    <field name="bootId" id="36" type="int64" sinceVersion="9" description="Changes when the machine reboots, and only then: the first 12 hexadecimal digits of /proc/sys/kernel/random/boot_id as a number; 0: not known"/>
     <group name="tiers" id="14" dimensionType="groupSizeEncoding" description="Tiers that it offers; a tier that is not listed is not offered">
       <field name="total" id="15" type="uint64" description="Total capacity, bytes"/>
       <field name="failed" id="16" type="uint64" description="of which failed, bytes"/>
@@ -1031,9 +1037,10 @@
     <group name="checks" id="17" dimensionType="groupSizeEncoding" description="One entry for each stop check that this listing showed">
       <field name="example" id="18" type="int64" description="Id of one extent that would become unreadable"/>
       <field name="unreadable" id="19" type="uint32" description="Readable extents with a segment in the set that would become unreadable. Stale segments, and those on unreachable chunks or in maintenance, do not count as copies"/>
-      <field name="unverified" id="20" type="uint32" description="Further extents whose readability depends on disks that have not been compared with the table since their restart"/>
+      <field name="unverified" id="20" type="uint32" description="Further extents whose readability or write quorum depends on disks that have not been compared with the table since their restart"/>
       <field name="lastCopy" id="21" type="uint32" description="Extents that would stay readable without any redundancy"/>
       <field name="check" id="22" type="uint8" description="Number of the check, 0 to 7"/>
+      <field name="unwritable" id="32" type="uint32" presence="optional" sinceVersion="9" description="Extents with a segment in the set that would stay readable, but have fewer copies than a write needs. Send it even if it is 0"/>
     </group>
   </sbe:message>
   <sbe:message name="CheckTable" id="65" sinceVersion="6" description="Checks an extent table against the recorded one, or records its new version. Idempotent. Needs feature level 6">
@@ -1133,6 +1140,7 @@
     <field name="mode" id="5" type="StopMode" description="What to do"/>
     <field name="holder" id="6" type="Name" description="Who takes the lock, for other operators to read"/>
     <field name="ignoreUnexplained" id="9" type="BooleanType" presence="optional" sinceVersion="6" description="Answer as if no chunk held unexplained segments and all disks were listed. Only for operators; audited"/>
+    <field name="allowBlockedWrites" id="10" type="BooleanType" presence="optional" sinceVersion="9" description="Answer YES even if extents would fall below their write quorum"/>
     <group name="nodes" id="7" dimensionType="groupSizeEncoding" description="Further nodes of the set">
       <field name="node" id="8" type="uint32" description="Node id"/>
     </group>
@@ -1578,11 +1586,12 @@
     <group name="ems" id="4" dimensionType="groupSizeEncoding" description="The extent managers whose data may depend on the set">
       <field name="example" id="5" type="int64" description="Id of one extent that would become unreadable"/>
       <field name="em" id="6" type="uint32" description="Extent manager id"/>
-      <field name="unreadable" id="7" type="uint32" description="As in ReportSpread; 0 unless COUNTED"/>
+      <field name="unreadable" id="7" type="uint32" description="As in ReportSpread; 0 unless COUNTED or WRITES_NOT_COUNTED"/>
       <field name="unverified" id="8" type="uint32" description="As in ReportSpread"/>
       <field name="lastCopy" id="9" type="uint32" description="As in ReportSpread"/>
       <field name="basis" id="10" type="StopBasis" description="The basis of the answer for this extent manager"/>
       <field name="unexplainedChunk" id="11" type="uint32" presence="optional" sinceVersion="6" description="With UNEXPLAINED_SEGMENTS: one such chunk; otherwise 0"/>
+      <field name="unwritable" id="12" type="uint32" presence="optional" sinceVersion="9" description="As in ReportSpread; not sent if they were not counted, or below feature level 9"/>
     </group>
   </sbe:message>
 
@@ -1659,6 +1668,7 @@
       <field name="loadKnown" id="33" type="BooleanType" sinceVersion="4" description="IOPS and bandwidth are current. If not, they are 0: the chunk is unresponsive or does not measure them"/>
       <field name="unexplainedEm" id="90" type="uint32" presence="optional" sinceVersion="6" description="An extent manager whose table does not account for some of its segments on this chunk; 0: none"/>
       <field name="survivalRule" id="91" type="SurvivalRule" presence="optional" sinceVersion="8" description="SURVIVE_LOSS_OF in the chunk's pool. The safety version rises when it changes"/>
+      <field name="bootId" id="95" type="int64" presence="optional" sinceVersion="9" description="As in its last keepalive; not sent if that had none, or below feature level 9"/>
     </group>
   </sbe:message>
 

@@ -202,6 +202,7 @@ class StopLockTest {
                 .begin(new MaintenanceEncoder(), fixture.operator())
                 .node(2)
                 .on(BooleanType.TRUE)
+                .force(BooleanType.TRUE)
                 .until(fixture.local.nowMs() + MINUTE_MS)
                 .encodedLength());
         hold(1, 2, 3);

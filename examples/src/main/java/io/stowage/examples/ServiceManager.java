@@ -18,7 +18,9 @@ import io.stowage.codecs.StatusReplyDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Scanner;
 import java.util.Set;
@@ -42,7 +44,7 @@ public final class ServiceManager implements OperatorListener {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Queue<ToLongFunction<OperatorClient>> unsent = new ConcurrentLinkedQueue<>();
-    private final Set<Long> unanswered = new HashSet<>();
+    private final Map<Long, ToLongFunction<OperatorClient>> unanswered = new HashMap<>();
     private final Set<Integer> inMaintenance = new HashSet<>();
     private long stableVersion;
 
@@ -106,7 +108,7 @@ public final class ServiceManager implements OperatorListener {
         try {
             final long code = next.applyAsLong(client);
             if (code > 0) {
-                unanswered.add(code);
+                unanswered.put(code, next);
             } else if (OfferCode.isTransient(code)) {
                 return;
             } else {
@@ -127,8 +129,11 @@ public final class ServiceManager implements OperatorListener {
             final long found,
             final long position,
             final int id) {
-        unanswered.remove(correlationId);
-        if (result != ResultCode.OK) {
+        final ToLongFunction<OperatorClient> request = unanswered.remove(correlationId);
+        if (reason == Reason.STOP_CHECK_PENDING && request != null) {
+            // The extent managers are still counting what depends on the node.
+            unsent.add(request);
+        } else if (result != ResultCode.OK) {
             System.out.println("refused: " + ResultText.of(result, reason, expected, found));
         } else {
             System.out.println(id == 0 ? "done" : "registered node " + id);

@@ -57,7 +57,7 @@ class DiffCommandTest {
     void shouldShowWhatChangedBetweenTwoPositions() throws IOException {
         final String change = """
                 {"command":"setConfig","key":"HIGH_WATER_PPM","value":700000}
-                {"command":"maintenance","node":2,"on":true}
+                {"command":"maintenance","node":2,"on":true,"force":true}
                 """;
         final ScenarioJournal log = ScenarioJournal.write(directory, START + RESERVE + node(3) + change);
         final String before = Long.toString(log.positionFromEnd(6));

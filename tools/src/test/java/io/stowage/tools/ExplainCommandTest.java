@@ -254,8 +254,8 @@ class ExplainCommandTest {
     @Test
     void shouldSuggestRemediesForTooFewNodes() throws IOException {
         final String maintenance = """
-                {"command":"maintenance","node":3,"on":true}
-                {"command":"maintenance","node":4,"on":true}
+                {"command":"maintenance","node":3,"on":true,"force":true}
+                {"command":"maintenance","node":4,"on":true,"force":true}
                 """;
         final String refused = small() + maintenance + reserve(1, item(3, 2, 16, ""));
 

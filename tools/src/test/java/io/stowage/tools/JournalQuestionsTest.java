@@ -396,7 +396,7 @@ class JournalQuestionsTest {
     @Test
     void shouldTellOfChunksAndOfTheServer() throws IOException {
         final ScenarioJournal log = write("""
-                {"command":"maintenance","node":3,"on":true}
+                {"command":"maintenance","node":3,"on":true,"force":true}
                 {"command":"maintenance","node":3,"on":false}
                 {"command":"isolate","chunk":1,"on":true}
                 {"command":"diskGone","ip":"10.0.0.3","port":2,"text":"/dev/sdb is missing"}

@@ -53,6 +53,7 @@ final class KeeperFleet implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Map<Integer, ChunkClient> daemons = new TreeMap<>();
     private final Map<Long, Extent> extents = new TreeMap<>();
+    private final Map<Integer, Long> bootIds = new TreeMap<>();
     private final String[] racks;
     private final ExtentKeeper keeper;
     private final Future<?> polling;
@@ -75,7 +76,7 @@ final class KeeperFleet implements AutoCloseable {
         server.run("config", "set", "TOPOLOGY_STABLE_MS", "0");
         connection = server.connect();
         for (int node = 1; node <= racks.length; node++) {
-            restart(node);
+            reboot(node);
         }
         final Store store = new Store();
         keeper = ExtentKeeper.connect(settings.apply(new ExtentKeeper.Context(
@@ -98,11 +99,23 @@ final class KeeperFleet implements AutoCloseable {
                     node,
                     ChunkClient.connect(new ChunkClient.Context()
                             .session(connection.newSession(Role.CHUNK).incarnation(++incarnation))
+                            .bootId(bootIds.getOrDefault(node, 0L))
                             .settings(new ChunkSettings(INTERVAL_NS, TIMEOUT_NS, INTERVAL_NS))
                             .registration(new ChunkRegistration(
                                     "n" + node, "10.0.0." + node, "z1", racks[node - 1], "", 10_201, "", 0, 0))
                             .probe(measurement -> measurement.tier(Tier.CAPACITY, 1L << 40, 0, 0, 0))));
         });
+    }
+
+    void reboot(final int node) {
+        call(() -> bootIds.merge(node, 1L, Long::sum));
+        restart(node);
+    }
+
+    /** Replaces the node's daemon by one that reports no boot ID, like those of 0.8. */
+    void downgrade(final int node) {
+        call(() -> bootIds.remove(node));
+        restart(node);
     }
 
     void kill(final int node) {

@@ -9,6 +9,7 @@ import io.stowage.tools.cli.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -63,7 +64,8 @@ class MayStopTest {
                     .filter(extent -> set.containsAll(placement.get(extent)))
                     .toList();
 
-            final Cli.Result result = mayStop(set.toString().replaceAll("[^0-9,]", ""), "--json");
+            final Cli.Result result =
+                    mayStop(set.toString().replaceAll("[^0-9,]", ""), "--allow-blocked-writes", "--json");
 
             final JsonNode counted = Cli.parse(result.out()).at("/extentManagers/0");
             assertThat(result.status()).as(result.out()).isEqualTo(lost.isEmpty() ? ExitCode.OK : ExitCode.NO);
@@ -76,9 +78,18 @@ class MayStopTest {
     @Test
     void shouldExplainItsAnswersForRacksAndZones() {
         assertThat(mayStop("--rack", "r1").text()).startsWith("yes").doesNotContain("caution");
-        assertThat(mayStop("--rack", "r1,r2").text())
+        final Cli.Result two = mayStop("--rack", "r1,r2");
+        assertThat(two.status()).isEqualTo(ExitCode.NO);
+        assertThat(two.out())
                 .containsIgnoringWhitespaces(
-                        "caution extent manager 7 has 12 extents that would be left without redundancy");
+                        "no writes would be blocked without",
+                        "12 extents that would fall below the write quorum",
+                        "--allow-blocked-writes");
+        assertThat(mayStop("--rack", "r1,r2", "--allow-blocked-writes").text())
+                .doesNotContain("writable")
+                .containsIgnoringWhitespaces(
+                        "caution extent manager 7 has 12 extents that would fall below the write quorum",
+                        "extent manager 7 has 12 extents that would be left without redundancy");
 
         final Cli.Result zone = mayStop("--zone", "z1");
         assertThat(zone.status()).isEqualTo(ExitCode.NO);
@@ -116,6 +127,26 @@ class MayStopTest {
         hold("r2");
         server.run("node", "unlock", "--force").text();
         assertThat(server.stopLock()).isEmpty();
+    }
+
+    @Test
+    void shouldStartMaintenanceOnlyAfterAYesAndForALimitedTime() {
+        final List<String> replicas = Objects.requireNonNull(fleet.placement().get(1L)).stream()
+                .map(node -> "n" + node)
+                .toList();
+        assertThat(server.run("node", "maintenance", replicas.get(0), "on").text())
+                .contains("in maintenance until", "1 h");
+
+        final Cli.Result second = server.run("node", "maintenance", replicas.get(1), "on");
+        assertThat(second.status()).isEqualTo(ExitCode.NO);
+        assertThat(second.out()).containsIgnoringWhitespaces("below the write quorum", "--force");
+        assertThat(server.nodesInMaintenance()).containsExactly(replicas.get(0));
+
+        server.run("node", "maintenance", replicas.get(1), "on", "--force").text();
+        server.run("node", "maintenance", replicas.get(0), "on", "--for", "3h").text();
+        assertThat(server.nodesInMaintenance()).hasSize(2);
+        assertThat(server.run("audit").text()).containsOnlyOnce("force=TRUE").doesNotContain("STOP_CHECK_PENDING");
+        assertThat(runningChecks()).isZero();
     }
 
     @Test

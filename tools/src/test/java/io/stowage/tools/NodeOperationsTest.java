@@ -115,7 +115,7 @@ class NodeOperationsTest {
     @Test
     void shouldDeclareADeadNodeLostAndKeepItsReplacement() {
         runScenario("""
-                {"command":"maintenance","node":3,"on":true}
+                {"command":"maintenance","node":3,"on":true,"force":true}
                 {"command":"diskGone","incarnation":1,"ip":"10.0.0.3","port":10201}
                 {"command":"setConfig","key":"EM_SESSION_TIMEOUT_MS","value":1000}
                 """);

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tests {@code node roll}. The {@code --run} command usually just appends to a log; the test restarts the daemons
- * afterwards, as an asynchronous reboot would.
+ * Tests {@code node roll}. The {@code --run} command usually just appends to a log; the test reboots the nodes
+ * afterwards.
  */
 @Tag("slow")
 @Timeout(300)
@@ -49,9 +49,9 @@ class RollTest {
     }
 
     @Test
-    void shouldWaitForRestartsRepairsAndSpreadBeforeTheNextRack() throws IOException {
+    void shouldWaitForRebootsRepairsAndSpreadBeforeTheNextRack() throws IOException {
         try (BackgroundCommand roll = server.start("node", "roll", "--by", "rack", "--run", logCommand)) {
-            roll.await("rack z1/r1: waiting for chunks n1:10201 (not restarted), n2:10201 (not restarted)");
+            roll.await("rack z1/r1: waiting for chunks n1:10201 (not rebooted), n2:10201 (not rebooted)");
             assertThat(server.nodesInMaintenance()).containsExactly("n1", "n2");
             assertThat(roll("--from", "r2").errorLine(ExitCode.FAILED)).contains("node roll, pid");
 
@@ -61,8 +61,8 @@ class RollTest {
                     1, Collections.min(Objects.requireNonNull(fleet.placement().get(1L))));
             fleet.allocate(20, 3);
             server.run("rebalance", "pause").text();
-            fleet.restart(1);
-            fleet.restart(2);
+            fleet.reboot(1);
+            fleet.reboot(2);
             roll.await("waiting for the repair of 1 degraded extent");
             assertThat(server.nodesInMaintenance()).isEmpty();
             assertThat(server.run("node", "may-stop", "n3", "--hold", "5m").errorLine(ExitCode.FAILED))
@@ -75,8 +75,8 @@ class RollTest {
             server.run("rebalance", "resume").text();
             for (int rack = 2; rack <= 3; rack++) {
                 roll.await("rack z1/r" + rack + ": the command has ended");
-                fleet.restart(2 * rack - 1);
-                fleet.restart(2 * rack);
+                fleet.reboot(2 * rack - 1);
+                fleet.reboot(2 * rack);
             }
             assertThat(roll.result().text()).doesNotContain("caution").endsWith("the roll is complete\n");
         }
@@ -86,6 +86,54 @@ class RollTest {
                         "z1/r2|n3 n4|10.0.0.3 10.0.0.4|3 4",
                         "z1/r3|n5 n6|10.0.0.5 10.0.0.6|5 6");
         assertThat(server.stopLock()).isEmpty();
+    }
+
+    @Test
+    void shouldNotTakeARestartOfTheDaemonForTheReboot() {
+        try (BackgroundCommand roll =
+                server.start("node", "roll", "--by", "node", "--from", "n6", "--run", logCommand)) {
+            roll.await("the command has ended");
+            fleet.restart(6);
+            roll.await("waiting for chunks n6:10201 (restarted, but not rebooted)");
+            assertThat(server.nodesInMaintenance()).containsExactly("n6");
+
+            fleet.reboot(6);
+            assertThat(roll.result().text()).endsWith("the roll is complete\n");
+        }
+    }
+
+    @Test
+    void shouldNeedAnExplicitChoiceForADaemonWithoutABootId() {
+        fleet.downgrade(6);
+
+        assertThat(server.run("node", "roll", "--by", "node", "--run", logCommand)
+                        .errorLine(ExitCode.FAILED))
+                .contains("n6:10201", "no boot ID", "--wait-for restart");
+        assertThat(log).doesNotExist();
+        assertThat(server.stopLock()).isEmpty();
+
+        try (BackgroundCommand roll = server.start(
+                "node", "roll", "--by", "node", "--from", "n6", "--wait-for", "restart", "--run", logCommand)) {
+            roll.await("waiting for chunks n6:10201 (not restarted)");
+            fleet.restart(6);
+            roll.result().text();
+        }
+    }
+
+    @Test
+    void shouldNotStopARackThatWritesNeedUnlessAllowed() throws IOException {
+        server.run("rebalance", "pause").text();
+        server.run("node", "move", "n5", "--zone", "z1", "--rack", "r1").text();
+        server.run("node", "move", "n6", "--zone", "z1", "--rack", "r1").text();
+
+        assertThat(roll().errorLine(ExitCode.NO))
+                .contains("6 extents that would fall below the write quorum", "--allow-blocked-writes");
+        assertThat(log).doesNotExist();
+
+        assertThat(roll("--allow-blocked-writes").text())
+                .contains("below the write quorum")
+                .endsWith("the roll is complete\n");
+        assertThat(Files.readAllLines(log)).hasSize(2);
     }
 
     @Test

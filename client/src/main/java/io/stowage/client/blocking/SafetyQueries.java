@@ -45,7 +45,7 @@ public final class SafetyQueries {
     }
 
     /**
-     * Starts a check of whether all data stays readable if a set of nodes stops, or polls the result of that check.
+     * Starts a check of whether all data stays readable and writable if a set of nodes stops, or polls the result of that check.
      * This is a command, so it needs a {@link BlockingOperator}. It is idempotent: if the outcome is unknown, send it
      * again.
      *
@@ -70,6 +70,7 @@ public final class SafetyQueries {
                 .domain(Integer.toUnsignedLong(request.domain()))
                 .mode(request.mode())
                 .ignoreUnexplained(ignoreUnexplained ? BooleanType.TRUE : BooleanType.FALSE)
+                .allowBlockedWrites(request.allowBlockedWrites() ? BooleanType.TRUE : BooleanType.FALSE)
                 .holder(request.holder());
         final CheckStopEncoder.NodesEncoder set =
                 command.nodesCount(request.nodes().size());
@@ -83,7 +84,15 @@ public final class SafetyQueries {
         final List<StopResult.Em> ems = new ArrayList<>();
         reply.ems()
                 .forEach(em -> ems.add(new StopResult.Em(
-                        (int) em.em(), em.basis(), em.unreadable(), em.example(), em.unverified(), em.lastCopy())));
+                        (int) em.em(),
+                        em.basis(),
+                        em.unreadable(),
+                        em.example(),
+                        em.unverified(),
+                        em.lastCopy(),
+                        em.unwritable() == CheckStopReplyDecoder.EmsDecoder.unwritableNullValue()
+                                ? 0
+                                : em.unwritable())));
         return new StopResult(outcome, reply.answer(), reply.held() == BooleanType.TRUE, List.copyOf(ems));
     }
 }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A request to check whether all data stays readable if a set of nodes stops.
+ * A request to check whether all data stays readable and writable if a set of nodes stops.
  *
  * @param owner a non-zero token that identifies the caller; choose a random one and use it in all requests.
  * @param mode whether to only check, to take the stop lock, to also put the nodes into maintenance, or to release all
@@ -16,8 +16,16 @@ import java.util.List;
  * @param holder the name under which other operators see the lock holder; at most 64 bytes.
  * @param domain the id of a zone, rack or brick whose nodes all belong to the set; 0 for none.
  * @param nodes the ids of further nodes in the set.
+ * @param allowBlockedWrites whether the answer may be yes although extents would fall below their write quorum.
  */
-public record StopRequest(long owner, StopMode mode, long durationMs, String holder, int domain, List<Integer> nodes) {
+public record StopRequest(
+        long owner,
+        StopMode mode,
+        long durationMs,
+        String holder,
+        int domain,
+        List<Integer> nodes,
+        boolean allowBlockedWrites) {
     /**
      * Creates a request with an immutable copy of the node list.
      *
@@ -29,6 +37,26 @@ public record StopRequest(long owner, StopMode mode, long durationMs, String hol
             throw new IllegalArgumentException(
                     "the holder '" + holder + "' is longer than " + Protocol.MAX_NAME_LENGTH + " bytes; shorten it");
         }
+    }
+
+    /**
+     * Creates a request that allows no blocked writes.
+     *
+     * @param owner the caller's token.
+     * @param mode what to do.
+     * @param durationMs how long the check, lock and maintenance last.
+     * @param holder the name of the lock holder.
+     * @param domain the id of a zone, rack or brick; 0 for none.
+     * @param nodes the ids of further nodes.
+     */
+    public StopRequest(
+            final long owner,
+            final StopMode mode,
+            final long durationMs,
+            final String holder,
+            final int domain,
+            final List<Integer> nodes) {
+        this(owner, mode, durationMs, holder, domain, nodes, false);
     }
 
     /**

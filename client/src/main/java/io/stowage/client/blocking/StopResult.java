@@ -17,7 +17,7 @@ import java.util.List;
 public record StopResult(Outcome outcome, StopAnswer answer, boolean held, List<Em> ems) {
     /**
      * The effect that stopping the nodes would have on one extent manager's data. The counts are 0 unless the basis is
-     * {@code COUNTED}.
+     * {@code COUNTED} or {@code WRITES_NOT_COUNTED}.
      *
      * @param em the extent manager's id.
      * @param basis whether it has counted its extents for this check, or what else the answer is based on.
@@ -26,6 +26,9 @@ public record StopResult(Outcome outcome, StopAnswer answer, boolean held, List<
      * @param unverified the number of further extents that would depend on disks that have not been checked against the
      *     extent table since their restart.
      * @param lastCopy the number of extents that would stay readable but have no redundancy.
+     * @param unwritable the number of extents that would stay readable but fall below their write quorum; 0 if the
+     *     extent manager does not count them.
      */
-    public record Em(int em, StopBasis basis, long unreadable, long example, long unverified, long lastCopy) {}
+    public record Em(
+            int em, StopBasis basis, long unreadable, long example, long unverified, long lastCopy, long unwritable) {}
 }

@@ -99,10 +99,12 @@ final class ChunkFrames {
             final long correlationId,
             final int chunk,
             final long capabilities,
+            final long bootId,
             final ChunkMeasurement measured) {
         final KeepAliveEncoder figures = keepAlive.wrap(buffer, chunk, measured.fence());
         identity.writeTo(figures.header(), correlationId);
         figures.capabilities(capabilities)
+                .bootId(bootId)
                 .readIops(measured.readIops())
                 .writeIops(measured.writeIops())
                 .readBytesPerSecond(measured.readBytesPerSecond())

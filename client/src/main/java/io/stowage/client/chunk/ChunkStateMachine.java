@@ -52,6 +52,7 @@ final class ChunkStateMachine implements ChunkProtocol {
     private ChunkState state = ChunkState.DISCONNECTED;
     private long newestFence = ChunkMeasurement.NO_FENCE;
     private int fenceEpoch;
+    private long bootId;
     private long awaitedCorrelationId;
     private long firstAwaitedCorrelationId;
     private long deadlineNs;
@@ -89,6 +90,11 @@ final class ChunkStateMachine implements ChunkProtocol {
         this.identity = identity;
         this.probe = probe;
         this.listener = listener;
+    }
+
+    @Override
+    public void bootId(final long id) {
+        bootId = id;
     }
 
     @Override
@@ -335,8 +341,8 @@ final class ChunkStateMachine implements ChunkProtocol {
             return 0;
         }
         final long correlationId = identity.nextCorrelationId();
-        final int length =
-                frames.keepAlive(identity, correlationId, identity.sender(), registration.capabilities(), measured);
+        final int length = frames.keepAlive(
+                identity, correlationId, identity.sender(), registration.capabilities(), bootId, measured);
         final int work = send(out, length, correlationId, ChunkState.ALIVE, nowNs);
         if (work > 0) {
             dueNs = nowNs + settings.keepAliveIntervalNs();

@@ -66,9 +66,35 @@ public final class ExtentIndex {
 
     private Observer observer = (bucket, offset, sign) -> {};
 
+    /** 0 for half of an extent's replicas. */
+    private int writeQuorum;
+
     /** Creates an empty index. */
     public ExtentIndex() {
         Arrays.fill(buckets, EMPTY);
+    }
+
+    /**
+     * Sets how many replicas a write needs, so that no stop is approved that leaves fewer. An extent with fewer replicas
+     * needs all, and an erasure-coded one needs its data shards. Call it before {@link ExtentProtocol#reportSpread}.
+     *
+     * @param replicas the number; 0 for the default, which is half of an extent's replicas, rounded up.
+     * @throws IllegalArgumentException if it is negative.
+     */
+    public void writeQuorum(final int replicas) {
+        if (replicas < 0) {
+            throw new IllegalArgumentException("the write quorum must not be negative: " + replicas);
+        }
+        writeQuorum = replicas;
+    }
+
+    /** Returns how many segments a write needs beyond those that a read needs. */
+    int writeMargin(final int[] records, final int offset) {
+        if (needed(records, offset) > 1) {
+            return 0;
+        }
+        final int width = width(records, offset);
+        return (writeQuorum == 0 ? Math.ceilDiv(width, 2) : Math.min(writeQuorum, width)) - 1;
     }
 
     /**

@@ -54,12 +54,13 @@ final class SpreadCensus {
     /**
      * The predicted effect of stopping one set of nodes: how many of the readable extents with a segment there would
      * become unreadable, depend on unverified disks, or lose all redundancy. An extent counts only in the first
-     * category that applies. Sent in {@code ReportSpread}.
+     * of these that applies. A readable one may also count as unwritable. Sent in {@code ReportSpread}.
      */
     static final class Answer {
         int unreadable;
         int unverified;
         int lastCopy;
+        int unwritable;
         long example;
         private boolean hasExample;
     }
@@ -129,7 +130,7 @@ final class SpreadCensus {
         count(Goal.SPREAD, row, bucket, offset, sign);
         count(Goal.LOCALITY, row, bucket, offset, sign);
         for (int checks = extent.isReadable() ? extent.stopping() : 0; checks != 0; checks &= checks - 1) {
-            answer(Integer.numberOfTrailingZeros(checks), sign);
+            answer(Integer.numberOfTrailingZeros(checks), index.writeMargin(records, offset), sign);
         }
     }
 
@@ -160,7 +161,7 @@ final class SpreadCensus {
                 && (isRefused(Goal.SPREAD, records, offset) || extent.bestMove() == ExtentSpread.NO_MOVE);
     }
 
-    private void answer(final int check, final int sign) {
+    private void answer(final int check, final int writeMargin, final int sign) {
         final Answer answer = answers[check];
         final int spare = extent.spareAfterStop(check, false);
         if (spare < 0) {
@@ -169,7 +170,11 @@ final class SpreadCensus {
                 answer.example = extent.id();
             }
             answer.hasExample = sign > 0 || (answer.hasExample && answer.example != extent.id());
-        } else if (extent.spareAfterStop(check, true) < 0) {
+            return;
+        }
+        final boolean isWritable = spare >= writeMargin;
+        answer.unwritable += isWritable ? 0 : sign;
+        if (extent.spareAfterStop(check, true) < (isWritable ? writeMargin : 0)) {
             answer.unverified += sign;
         } else if (spare == 0) {
             answer.lastCopy += sign;

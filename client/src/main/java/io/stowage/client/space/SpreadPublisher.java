@@ -142,7 +142,8 @@ final class SpreadPublisher {
                     .example(exact(answer.unreadable > 0 ? answer.example : 0))
                     .unreadable(count(answer.unreadable))
                     .unverified(count(answer.unverified))
-                    .lastCopy(count(answer.lastCopy));
+                    .lastCopy(count(answer.lastCopy))
+                    .unwritable(count(answer.unwritable));
         }
     }
 

@@ -143,6 +143,10 @@ public final class AuditRecorder implements ReplySink {
     }
 
     public void finish(final CommandContext command) {
+        if (reason == Reason.STOP_CHECK_PENDING) {
+            // The sender polls, and the command that ends the check is recorded.
+            return;
+        }
         final int length = record.finish(result, reason);
         final boolean isAccepted =
                 result == ResultCode.OK || result == ResultCode.PARTIAL || result == ResultCode.NULL_VAL;

@@ -142,6 +142,7 @@ final class CommandDetails {
                 node(command.node());
                 constant("on", command.on());
                 out.field("until").number(command.until());
+                waiver("force", command.force());
             }
             case RegisterChunkDecoder.TEMPLATE_ID -> {
                 final var command = (RegisterChunkDecoder) decoder;
@@ -269,6 +270,7 @@ final class CommandDetails {
     private void checkStop(final CheckStopDecoder command) {
         constant("mode", command.mode());
         override(command.ignoreUnexplained());
+        waiver("allowBlockedWrites", command.allowBlockedWrites());
         name("holder", command, CheckStopDecoder.holderEncodingOffset());
         out.field("owner")
                 .number(command.owner())
@@ -329,6 +331,13 @@ final class CommandDetails {
     private void override(final BooleanType ignoreUnexplained) {
         if (ignoreUnexplained == BooleanType.TRUE && tables.cluster.level() >= FeatureLevel.V0_6) {
             constant("ignoreUnexplained", ignoreUnexplained);
+        }
+    }
+
+    /** Members of version 0.8 do not know these fields, and all members must record the same text. */
+    private void waiver(final String name, final BooleanType value) {
+        if (value == BooleanType.TRUE && tables.cluster.level() >= FeatureLevel.V0_9) {
+            constant(name, value);
         }
     }
 

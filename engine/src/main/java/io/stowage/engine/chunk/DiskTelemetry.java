@@ -9,7 +9,7 @@ import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
 
 /**
- * Stores the disk and link measurements from keepalives. Latency and temperature fluctuate, so they trigger an update
+ * Stores the disk and link measurements and the boot ID from keepalives. Latency and temperature fluctuate, so they trigger an update
  * only after a large change and at most once per period. Most keepalives therefore need no log entry.
  */
 final class DiskTelemetry {
@@ -45,7 +45,19 @@ final class DiskTelemetry {
                 || !areStableFieldsUnchanged(keepAlive, chunk);
     }
 
+    /** Returns whether the keepalive's boot ID differs from the stored one. Always false below feature level 9. */
+    boolean hasNewBootId(final KeepAliveDecoder keepAlive, final int chunk) {
+        return cluster.level() >= FeatureLevel.V0_9 && bootId(keepAlive) != disks.bootId(chunk);
+    }
+
+    private static long bootId(final KeepAliveDecoder keepAlive) {
+        return keepAlive.actingVersion() < KeepAliveDecoder.bootIdSinceVersion() ? 0 : keepAlive.bootId();
+    }
+
     void apply(final KeepAliveDecoder keepAlive, final int chunk) {
+        if (hasNewBootId(keepAlive, chunk)) {
+            disks.bootId(chunk, bootId(keepAlive));
+        }
         if (!hasChanges(keepAlive, chunk)) {
             return;
         }

@@ -22,6 +22,9 @@ import io.stowage.engine.table.RowTable;
  * Handles the commands that set a node's maintenance, isolate a chunk manually, or declare an unresponsive chunk lost.
  */
 public final class IsolationCommands {
+    /** How long maintenance lasts if its command names no end. Without one, a dead node would never be rebuilt. */
+    private static final long DEFAULT_MAINTENANCE_MS = 3_600_000;
+
     private final ClusterTable cluster;
     private final ChunkTable chunks;
     private final NodeTable nodes;
@@ -51,7 +54,10 @@ public final class IsolationCommands {
         } else if (maintenance.until() < 0) {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_VALUE, 0, maintenance.until());
         } else {
-            maintenance(command, node, CommandContext.isTrue(maintenance.on()), maintenance.until());
+            final boolean on = CommandContext.isTrue(maintenance.on());
+            final boolean needsEnd = on && maintenance.until() == 0 && cluster.level() >= FeatureLevel.V0_9;
+            maintenance(
+                    command, node, on, needsEnd ? command.timestampMs() + DEFAULT_MAINTENANCE_MS : maintenance.until());
             replies.send(command, ResultCode.OK);
         }
     }

@@ -76,6 +76,7 @@ public final class UnloggedKeepAlive {
                         keepAlive.runningSinks(),
                         keepAlive.runningElevates())
                 && !disk.hasChanges(keepAlive, chunk)
+                && !disk.hasNewBootId(keepAlive, chunk)
                 && areTiersUnchanged(chunk);
     }
 

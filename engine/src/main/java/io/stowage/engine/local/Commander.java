@@ -274,10 +274,13 @@ public abstract class Commander {
         return submit(begin(isolate, sender).chunk(chunk).on(bool(on)).encodedLength());
     }
 
-    /** Puts a node into maintenance with no deadline, or takes it out. */
+    /** Puts a node into maintenance for the default time and without a stop check, or takes it out. */
     public final ResultCode maintenance(final Sender sender, final int node, final boolean on) {
-        return submit(
-                begin(new MaintenanceEncoder(), sender).node(node).on(bool(on)).encodedLength());
+        return submit(begin(new MaintenanceEncoder(), sender)
+                .node(node)
+                .on(bool(on))
+                .force(bool(on))
+                .encodedLength());
     }
 
     /** Starts draining a chunk for removal. */

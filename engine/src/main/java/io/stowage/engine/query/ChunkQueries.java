@@ -22,6 +22,7 @@ import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.NodeTable;
@@ -47,6 +48,7 @@ final class ChunkQueries {
     private final SafetyVersion safety;
     private final PoolTable pools;
     private final ChunkTable chunks;
+    private final DiskTable disks;
     private final ChunkSpaceTable space;
     private final ClusterTable cluster;
     private final ConfigTable config;
@@ -73,6 +75,7 @@ final class ChunkQueries {
         safety = tables.safety;
         pools = tables.pools;
         chunks = tables.chunks;
+        disks = tables.disks;
         space = tables.chunkSpace;
         cluster = tables.cluster;
         config = tables.config;
@@ -142,6 +145,8 @@ final class ChunkQueries {
                 .running(chunks.runningCommands(chunk));
         final int em = unexplained.firstEm(chunk);
         row.unexplainedEm(em == RowTable.NONE ? 0 : ems.id(em));
+        final long bootId = disks.bootId(chunk);
+        row.bootId(bootId == 0 ? ChunksReplyEncoder.RowsEncoder.bootIdNullValue() : bootId);
     }
 
     /**

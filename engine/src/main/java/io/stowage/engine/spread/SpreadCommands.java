@@ -170,6 +170,11 @@ public final class SpreadCommands {
             ems.answer(em, check, Answer.UNREADABLE, answers.unreadable());
             ems.answer(em, check, Answer.UNVERIFIED, answers.unverified());
             ems.answer(em, check, Answer.LAST_COPY, answers.lastCopy());
+            if (cluster.level() >= FeatureLevel.V0_9) {
+                final boolean isCounted =
+                        answers.unwritable() != ReportSpreadDecoder.ChecksDecoder.unwritableNullValue();
+                ems.unwritable(em, check, isCounted ? answers.unwritable() : ExtentManagerTable.NOT_COUNTED);
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import io.stowage.engine.table.TableMemory;
  * <pre>
  *   0  disk name
  *  16  4 bytes for each {@link Field}, in enum order
+ * 112  the boot ID of its machine
  * </pre>
  */
 public final class DiskTable extends RowTable {
@@ -29,13 +30,16 @@ public final class DiskTable extends RowTable {
     /** The position of a keepalive's extended warnings in {@link Field#WARNINGS}, from feature level 5 on. */
     public static final int EXTENDED_WARNINGS_SHIFT = Byte.SIZE;
 
-    private static final int STRIDE = lengthOf(Field.values().length);
+    private static final int BOOT_ID = lengthOf(Field.values().length);
+    private static final int STRIDE = BOOT_ID + Long.BYTES;
 
     /**
-     * Row length by feature level. The table was added at level 3, and the fields after {@link Field#PENALTY} at level
-     * 4.
+     * Row length by feature level. The table was added at level 3, the fields after {@link Field#PENALTY} at level 4,
+     * and the boot ID at level 9.
      */
-    private static final int[] ROW_LENGTHS = {0, 0, lengthOf(Field.PENALTY.ordinal() + 1), STRIDE};
+    private static final int[] ROW_LENGTHS = {
+        0, 0, lengthOf(Field.PENALTY.ordinal() + 1), BOOT_ID, BOOT_ID, BOOT_ID, BOOT_ID, BOOT_ID, STRIDE
+    };
 
     /** The derived number of chunks with a lowered score. While it is 0, {@link #score} reads no row. */
     private int degradedCount;
@@ -157,6 +161,16 @@ public final class DiskTable extends RowTable {
     public void name(final int chunk, final int index, final byte value) {
         ensureRow(chunk);
         buffer.putByte(offset(chunk) + index, value);
+    }
+
+    /** {@return the boot ID in the chunk's last keepalive, or 0} */
+    public long bootId(final int chunk) {
+        return buffer.getLong(offset(chunk) + BOOT_ID);
+    }
+
+    public void bootId(final int chunk, final long bootId) {
+        ensureRow(chunk);
+        buffer.putLong(offset(chunk) + BOOT_ID, bootId);
     }
 
     /** Clears the row of a removed chunk. */

@@ -29,9 +29,14 @@ import io.stowage.engine.table.TableMemory;
  *  896 the {@link Metadata} fields, 8 bytes each
  *  from level 7 on:
  *  944 the incarnation that the totals belong to    952 a bit for each slot that was open at its end
+ *  from level 9 on:
+ *  960 for each stop check, the extents below their write quorum + 1, or 0 if not counted; 8 bytes each
  * </pre>
  */
 public final class ExtentManagerTable extends RowTable {
+    /** The value of {@link #unwritable} for an extent manager that has not counted them. */
+    public static final long NOT_COUNTED = -1;
+
     private static final int FIRST_SPACE_ROW = 0;
     private static final int ID = FIRST_SPACE_ROW + Integer.BYTES;
     private static final int SPACE_ROWS = ID + Integer.BYTES;
@@ -66,8 +71,10 @@ public final class ExtentManagerTable extends RowTable {
     private static final int METADATA = ANSWERS + StopCheckTable.CHECKS * ANSWER_STRIDE;
     private static final int COUNTED_INCARNATION = METADATA + Metadata.values().length * Long.BYTES;
     private static final int INHERITED_SLOTS = COUNTED_INCARNATION + Long.BYTES;
+    private static final int UNWRITABLE = INHERITED_SLOTS + Long.BYTES;
+    private static final int STRIDE = UNWRITABLE + StopCheckTable.CHECKS * Long.BYTES;
     private static final int[] ROW_LENGTHS = {
-        FIRST_REPOSITION, ALIVE_AT, SAFETY, METADATA, METADATA, COUNTED_INCARNATION, INHERITED_SLOTS + Long.BYTES
+        FIRST_REPOSITION, ALIVE_AT, SAFETY, METADATA, METADATA, COUNTED_INCARNATION, UNWRITABLE, UNWRITABLE, STRIDE
     };
 
     private final LongIndex byId;
@@ -306,6 +313,15 @@ public final class ExtentManagerTable extends RowTable {
 
     public void answer(final int row, final int check, final Answer field, final long value) {
         buffer.putLong(offset(row) + ANSWERS + check * ANSWER_STRIDE + field.ordinal() * Long.BYTES, value);
+    }
+
+    /** {@return how many extents would fall below their write quorum in a stop check, or {@link #NOT_COUNTED}} */
+    public long unwritable(final int row, final int check) {
+        return buffer.getLong(offset(row) + UNWRITABLE + check * Long.BYTES) - 1;
+    }
+
+    public void unwritable(final int row, final int check, final long extents) {
+        buffer.putLong(offset(row) + UNWRITABLE + check * Long.BYTES, extents + 1);
     }
 
     /** The fields that track an extent manager's table and its comparison with the disks, from feature level 6 on. */

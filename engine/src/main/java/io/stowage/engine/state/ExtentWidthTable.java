@@ -129,7 +129,8 @@ public final class ExtentWidthTable extends RowTable {
         return Long.numberOfTrailingZeros(all(row));
     }
 
-    private long all(final int row) {
+    /** Returns a mask with bit w set if the row has extents of w segments, whether reported or granted. */
+    public long all(final int row) {
         return reported(row) | newest(row) | before(row);
     }
 

@@ -151,6 +151,9 @@ public final class FeatureLevel {
      *   <li>The state records which settings were set.
      *   <li>A state that began empty refuses all commands if a disk of an earlier state registers before its first grant.
      *   <li>The first new chunk after the start of a single server skips IDs.
+     *   <li>A stop check is refused if extents would fall below their write quorum.
+     *   <li>Maintenance starts only after a stop check, and has a deadline.
+     *   <li>Each chunk's boot ID is recorded.
      * </ul>
      */
     public static final int V0_9 = 9;

@@ -21,6 +21,9 @@ public final class StopCheckTable extends RowTable {
     /** The check number reserved for the stop lock, which lets only one operator at a time take nodes down. */
     public static final int LOCK = 0;
 
+    /** The longest time for which one command keeps a check that has no lock. */
+    public static final long MAX_CHECK_MS = 60_000;
+
     private static final int HOLDER = Field.values().length * Long.BYTES;
     private static final int STRIDE = HOLDER + Names.LENGTH;
 
@@ -77,6 +80,16 @@ public final class StopCheckTable extends RowTable {
 
     public void copyHolder(final int check, final MutableDirectBuffer target, final int targetOffset) {
         target.putBytes(targetOffset, buffer, offset(check) + HOLDER, Names.LENGTH);
+    }
+
+    /** {@return the number of an unused check other than the lock, or {@link #NONE}} */
+    public int unused() {
+        for (int check = LOCK + 1; check < CHECKS; check++) {
+            if (!is(check, Field.OWNER)) {
+                return check;
+            }
+        }
+        return NONE;
     }
 
     public void free(final int check) {

@@ -45,7 +45,6 @@ import io.stowage.engine.table.RowTable;
  */
 public final class StopCommands {
     private static final long MAX_LOCK_MS = 7L * 86_400_000;
-    private static final long MAX_CHECK_MS = 60_000;
     private static final long GRACE_MS = 5_000;
 
     private final ClusterTable cluster;
@@ -56,6 +55,7 @@ public final class StopCommands {
     private final SafetyVersion safety;
     private final HeldMaintenance maintenance;
     private final StopVerdict verdict;
+    private final MaintenanceCheck maintenanceCheck;
     private final Replies replies;
 
     /** Indexed by node row: whether the current command selects the node. */
@@ -74,6 +74,7 @@ public final class StopCommands {
         safety = tables.safety;
         maintenance = new HeldMaintenance(tables, isolation);
         verdict = new StopVerdict(tables);
+        maintenanceCheck = new MaintenanceCheck(tables, verdict, replies);
         this.replies = replies;
         isNamed = new boolean[nodes.capacity()];
     }
@@ -98,8 +99,8 @@ public final class StopCommands {
             replies.send(command, ResultCode.OK);
         } else if (locks ? own != LOCK && checks.is(LOCK, Field.OWNER) : own == LOCK) {
             refuseAsLocked(command);
-        } else if (isValid(command, locks ? MAX_LOCK_MS : MAX_CHECK_MS) && readSet(command)) {
-            final int check = locks ? LOCK : own == RowTable.NONE ? freeCheck() : own;
+        } else if (isValid(command, locks ? MAX_LOCK_MS : StopCheckTable.MAX_CHECK_MS) && readSet(command)) {
+            final int check = locks ? LOCK : own == RowTable.NONE ? checks.unused() : own;
             if (check == RowTable.NONE) {
                 replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, CHECKS - 1, CHECKS - 1);
                 return;
@@ -198,7 +199,8 @@ public final class StopCommands {
     }
 
     private void answer(final CommandContext command, final int check) {
-        final StopAnswer answer = verdict.evaluate(check, ignoresUnexplained(), command.timestampMs());
+        final StopAnswer answer = verdict.evaluate(
+                check, ignoresUnexplained(), request.allowBlockedWrites() == BooleanType.TRUE, command.timestampMs());
         if (isUnconfirmed(check) && answer == StopAnswer.YES) {
             checks.set(check, Field.IS_CONFIRMED, 1);
         } else if (isUnconfirmed(check) && answer != StopAnswer.PENDING) {
@@ -247,7 +249,7 @@ public final class StopCommands {
 
     /**
      * Returns whether a {@code Maintenance} command may proceed, and otherwise sends a refusal. The service manager may
-     * not end maintenance that an operator's stop lock has set.
+     * not end maintenance that an operator's stop lock has set, and a start must pass a {@link MaintenanceCheck}.
      */
     public boolean admitsMaintenance(final CommandContext command) {
         if (heldNode(command) != RowTable.NONE
@@ -256,7 +258,7 @@ public final class StopCommands {
             refuseAsLocked(command);
             return false;
         }
-        return true;
+        return maintenanceCheck.admits(command, ownMaintenance);
     }
 
     /**
@@ -312,15 +314,6 @@ public final class StopCommands {
     private int find(final long owner) {
         for (int check = 0; check < CHECKS; check++) {
             if (checks.get(check, Field.OWNER) == owner) {
-                return check;
-            }
-        }
-        return RowTable.NONE;
-    }
-
-    private int freeCheck() {
-        for (int check = LOCK + 1; check < CHECKS; check++) {
-            if (!checks.is(check, Field.OWNER)) {
                 return check;
             }
         }

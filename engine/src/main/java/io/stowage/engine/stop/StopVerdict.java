@@ -6,14 +6,18 @@ import io.stowage.codecs.StopBasis;
 import io.stowage.engine.slots.ExtentManagerLiveness;
 import io.stowage.engine.spread.SpreadReports;
 import io.stowage.engine.state.ChunkTable;
+import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.ExtentManagerTable.Answer;
 import io.stowage.engine.state.ExtentManagerTable.Safety;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.StopCheckTable;
 import io.stowage.engine.state.StopCheckTable.Field;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.UnexplainedSegments;
+import io.stowage.engine.table.RowTable;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +28,12 @@ final class StopVerdict {
     /** How long extent managers have to answer whether nodes can be stopped safely. */
     static final long ANSWER_TIMEOUT_MS = 30_000;
 
+    private final ClusterTable cluster;
     private final ExtentManagerTable ems;
     private final StopCheckTable checks;
     private final SpreadReports reports;
     private final StopInference inference;
+    private final UncountedWrites uncountedWrites;
     private final ChunkTable chunks;
     private final StopNodeTable sets;
     private final UnexplainedSegments unexplained;
@@ -38,7 +44,11 @@ final class StopVerdict {
 
     private int affectedCount;
 
+    /** Whether the last evaluation required the write quorum. */
+    private boolean protectsWrites;
+
     StopVerdict(final Tables tables) {
+        cluster = tables.cluster;
         ems = tables.ems;
         checks = tables.stopChecks;
         chunks = tables.chunks;
@@ -47,20 +57,25 @@ final class StopVerdict {
         liveness = new ExtentManagerLiveness(tables);
         reports = new SpreadReports(tables);
         inference = new StopInference(tables);
+        uncountedWrites = new UncountedWrites(tables);
         bases = new StopBasis[ems.capacity()];
     }
 
-    StopAnswer evaluate(final int check, final boolean ignoresUnexplained, final long nowMs) {
+    StopAnswer evaluate(
+            final int check, final boolean ignoresUnexplained, final boolean allowsBlockedWrites, final long nowMs) {
+        protectsWrites = !allowsBlockedWrites && cluster.level() >= FeatureLevel.V0_9;
         boolean isAwaited = false;
         boolean isUnknown = false;
         boolean isRefuted = false;
         affectedCount = 0;
         for (int em = 0; em < ems.highWater(); em++) {
             final StopBasis ofTable = ems.isUsed(em) ? basisOf(em, check, nowMs) : null;
-            final StopBasis basis = ignoresUnexplained ? ofTable : withUnexplained(ofTable, em, check, nowMs);
+            final StopBasis ofDisks = ignoresUnexplained ? ofTable : withUnexplained(ofTable, em, check, nowMs);
+            final StopBasis basis =
+                    ofDisks == StopBasis.COUNTED && lacksWriteCount(em, check) ? StopBasis.WRITES_NOT_COUNTED : ofDisks;
             bases[em] = basis;
             if (basis == StopBasis.COUNTED) {
-                isRefuted |= ems.answer(em, check, Answer.UNREADABLE) > 0;
+                isRefuted |= harmed(em, check) > 0;
                 isAwaited |= ems.answer(em, check, Answer.UNVERIFIED) > 0;
             } else if (basis == StopBasis.AWAITED || basis == StopBasis.LISTING_DISKS) {
                 isAwaited = true;
@@ -77,10 +92,43 @@ final class StopVerdict {
         return isAwaited || isUnknown ? StopAnswer.NOT_KNOWN : StopAnswer.YES;
     }
 
+    /** Returns how many of the extents that an extent manager has counted forbid the stop. */
+    long harmed(final int em, final int check) {
+        return ems.answer(em, check, Answer.UNREADABLE) + (protectsWrites ? Math.max(0, ems.unwritable(em, check)) : 0);
+    }
+
+    private boolean lacksWriteCount(final int em, final int check) {
+        return protectsWrites
+                && ems.unwritable(em, check) == ExtentManagerTable.NOT_COUNTED
+                && harmed(em, check) == 0
+                && uncountedWrites.mayBeBlocked(em, ems.answer(em, check, Answer.LAST_COPY));
+    }
+
+    /** Returns the row of an extent manager that caused the last evaluation's NO or NOT_KNOWN. */
+    int objector(final int check) {
+        int uncertain = RowTable.NONE;
+        for (int em = 0; em < ems.highWater(); em++) {
+            final StopBasis basis = bases[em];
+            if (basis == StopBasis.COUNTED && harmed(em, check) > 0) {
+                return em;
+            } else if (basis == StopBasis.COUNTED
+                    ? ems.answer(em, check, Answer.UNVERIFIED) > 0
+                    : basis != null && basis != StopBasis.INFERRED) {
+                uncertain = em;
+            }
+        }
+        return uncertain;
+    }
+
+    /** Returns the last evaluation's evidence from an extent manager whose data may depend on the nodes. */
+    StopBasis basis(final int em) {
+        return Objects.requireNonNull(bases[em]);
+    }
+
     /** Overrides the evidence from an extent manager's table if the disks may hold more, unless it already proves NO. */
     private @Nullable StopBasis withUnexplained(
             final @Nullable StopBasis ofTable, final int em, final int check, final long nowMs) {
-        if (ofTable == StopBasis.COUNTED && ems.answer(em, check, Answer.UNREADABLE) > 0) {
+        if (ofTable == StopBasis.COUNTED && harmed(em, check) > 0) {
             return ofTable;
         } else if (liveness.isListingDisks(em, nowMs)) {
             return StopBasis.LISTING_DISKS;
@@ -127,13 +175,18 @@ final class StopVerdict {
         for (int em = 0; em < ems.highWater(); em++) {
             final StopBasis basis = bases[em];
             if (basis != null) {
-                final boolean isCounted = basis == StopBasis.COUNTED;
+                final boolean isCounted = basis == StopBasis.COUNTED || basis == StopBasis.WRITES_NOT_COUNTED;
+                final boolean hasWriteCount = isCounted && ems.unwritable(em, check) != ExtentManagerTable.NOT_COUNTED;
                 rows.next()
                         .example(isCounted ? ems.answer(em, check, Answer.EXAMPLE) : 0)
                         .em(ems.id(em))
                         .unreadable(isCounted ? ems.answer(em, check, Answer.UNREADABLE) : 0)
                         .unverified(isCounted ? ems.answer(em, check, Answer.UNVERIFIED) : 0)
                         .lastCopy(isCounted ? ems.answer(em, check, Answer.LAST_COPY) : 0)
+                        .unwritable(
+                                hasWriteCount
+                                        ? ems.unwritable(em, check)
+                                        : CheckStopReplyEncoder.EmsEncoder.unwritableNullValue())
                         .basis(basis)
                         .unexplainedChunk(basis == StopBasis.UNEXPLAINED_SEGMENTS ? unexplainedChunkId(em, check) : 0);
             }

@@ -44,11 +44,18 @@ final class IdleFindings {
                 .filter(node -> node.maintenance() && running.contains(node.node()))
                 .map(node -> Concern.of("node", node.node(), fleet.nodeName(node.node())))
                 .toList();
+        // Only maintenance from before feature level 9 can lack a deadline.
+        final boolean isAnyEndless = fleet.nodes().stream()
+                .anyMatch(
+                        node -> node.maintenance() && node.maintenanceUntilMs() == 0 && running.contains(node.node()));
         if (!nodes.isEmpty()) {
             findings.add(Finding.of(
                     HealthCode.NODE_MAINTENANCE,
                     Figures.count(nodes.size(), "node") + " in maintenance: "
-                            + (nodes.size() == 1 ? "it receives" : "they receive") + " no new data",
+                            + (nodes.size() == 1 ? "it receives" : "they receive") + " no new data"
+                            + (isAnyEndless
+                                    ? "; without a deadline, a node that fails is never rebuilt, so set one with 'stowage node maintenance NODE on --for TIME'"
+                                    : ""),
                     nodes));
         }
     }

@@ -64,7 +64,7 @@ final class DiskOperator {
         }
         final EngineView.AddressRow place = places.get(world.below(places.size()));
         if (world.drawAndCountFault(OperatorEffects.MAINTENANCE, 200)) {
-            submit("maintenance", "'node':" + place.node() + ",'on':" + world.chance(600));
+            submit("maintenance", "'node':" + place.node() + ",'force':true,'on':" + world.chance(600));
         } else if (world.drawAndCountFault(OperatorEffects.ISOLATION, 150)) {
             submit("isolate", "'chunk':" + place.chunk() + ",'on':" + world.chance(600));
         } else if (world.drawFault(OperatorEffects.CHUNK_REMOVED, place.isAlive() ? 200 : 700)) {

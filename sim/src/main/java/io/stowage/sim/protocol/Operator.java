@@ -104,7 +104,7 @@ final class Operator {
                 submit(
                         OperatorEffects.MAINTENANCE,
                         "maintenance",
-                        "\"node\":" + row.node() + ",\"on\":" + world.chance(400));
+                        "\"node\":" + row.node() + ",\"force\":true,\"on\":" + world.chance(400));
             case 1 ->
                 submit(OperatorEffects.ISOLATION, "isolate", "\"chunk\":" + chunk + ",\"on\":" + world.chance(400));
             case 2, 3 -> submit(OperatorEffects.CHUNK_DRAIN_STARTED, "removeChunk", "\"chunk\":" + chunk);

@@ -112,6 +112,17 @@ final class FleetOracle {
      *     nodes.
      */
     boolean dependsOn(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
+        return isReadFrom(extent, nodes) && !isServedWithout(extent, nodes, seesWipes);
+    }
+
+    /** Like {@link #dependsOn}, but for the default write quorum: half of the replicas, or the data shards. */
+    boolean writesDependOn(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
+        final int needed = extent.kind().needed();
+        final int quorum = needed > 1 ? needed : (extent.kind().segments() + 1) / 2;
+        return isReadFrom(extent, nodes) && leftWithout(extent, nodes, seesWipes) < quorum;
+    }
+
+    private boolean isReadFrom(final ExtentRecord extent, final Set<Integer> nodes) {
         final int copies = copies(extent);
         return (copies
                                 & select(
@@ -119,8 +130,7 @@ final class FleetOracle {
                                         i -> nodes.contains(
                                                 chunk(extent.chunk(i)).node())))
                         != 0
-                && Integer.bitCount(copies) >= extent.kind().needed()
-                && !isServedWithout(extent, nodes, seesWipes);
+                && Integer.bitCount(copies) >= extent.kind().needed();
     }
 
     /**
@@ -131,13 +141,17 @@ final class FleetOracle {
      *     the table still lists it as good.
      */
     boolean isServedWithout(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
+        return leftWithout(extent, nodes, seesWipes) >= extent.kind().needed();
+    }
+
+    private int leftWithout(final ExtentRecord extent, final Set<Integer> nodes, final boolean seesWipes) {
         final int left = select(extent, i -> {
             final ChunkFacts chunk = chunk(extent.chunk(i));
             final long wipedIn = extent.parts().get(i).wipedIn;
             final boolean isWiped = seesWipes && wipedIn != 0 && wipedIn <= chunk.incarnation();
             return !extent.isStale(i) && !isWiped && chunk.isInService() && !nodes.contains(chunk.node());
         });
-        return Integer.bitCount(left) >= extent.kind().needed();
+        return Integer.bitCount(left);
     }
 
     /**

@@ -244,7 +244,7 @@ public final class SafetySimulation implements AutoCloseable {
 
     /** Puts a node into maintenance until the timestamp {@code untilMs}; 0 ends its maintenance. */
     void setMaintenance(final int node, final long untilMs) {
-        fleet.submit("maintenance", "'node':" + node + ",'on':" + (untilMs != 0) + ",'until':" + untilMs);
+        fleet.submit("maintenance", "'node':" + node + ",'force':true,'on':" + (untilMs != 0) + ",'until':" + untilMs);
         stopInvariant.onMaintenance(node, untilMs);
     }
 

@@ -18,7 +18,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks S14: a request to stop nodes is never approved if data depends on them. It also checks holds, which keep the
+ * Checks S14: a request to stop nodes is never approved if reads depend on them, or writes unless it allows that.
+ * It also checks holds, which keep the
  * approved nodes in maintenance: at most one exists at a time, its approval stays valid, and it leaves no node in
  * maintenance when it ends.
  */
@@ -36,6 +37,11 @@ final class StopInvariant {
     private static final long TICK_MS = 700;
 
     private record ExtentKey(int em, long extent) {}
+
+    /** What forbids a stop, as in {@link FleetOracle#dependsOn}. */
+    private interface Dependence {
+        boolean exists(ExtentRecord extent, Set<Integer> nodes, boolean seesWipes);
+    }
 
     /** The expected state of an operator's exclusive request to stop nodes, which keeps them in maintenance. */
     private static final class Hold {
@@ -94,7 +100,7 @@ final class StopInvariant {
             final StopRequest request, final Set<Integer> nodes, final StopResult result, final FleetOracle oracle) {
         final boolean isApproved = result.answer() == StopAnswer.YES;
         if (isApproved) {
-            checkApproval(nodes, result, oracle);
+            checkApproval(nodes, result, request.allowBlockedWrites() ? oracle::dependsOn : oracle::writesDependOn);
         }
         final boolean locks = request.mode() == StopMode.LOCK || request.mode() == StopMode.HOLD;
         final Hold before = hold;
@@ -130,11 +136,11 @@ final class StopInvariant {
         }
     }
 
-    private void checkApproval(final Set<Integer> nodes, final StopResult result, final FleetOracle oracle) {
+    private void checkApproval(final Set<Integer> nodes, final StopResult result, final Dependence dependence) {
         for (final ExtentApplication em : ems) {
             final boolean hasCounted = hasCounted(em, result);
             for (final ExtentRecord extent : hasCounted ? em.sent.atReport().values() : List.<ExtentRecord>of()) {
-                if (oracle.dependsOn(extent, nodes, true)) {
+                if (dependence.exists(extent, nodes, true)) {
                     throw wrongApproval("an approval", nodes, em, extent);
                 }
             }
@@ -143,7 +149,7 @@ final class StopInvariant {
                 final boolean mustBeKnown = hasCounted
                         ? deadline.isDue(em, extent)
                         : extent.faults() == (known == null ? 0 : known.faults());
-                if (mustBeKnown && oracle.dependsOn(extent, nodes, false)) {
+                if (mustBeKnown && dependence.exists(extent, nodes, false)) {
                     throw wrongApproval(
                             hasCounted ? "a late approval" : "an approval without a count", nodes, em, extent);
                 }

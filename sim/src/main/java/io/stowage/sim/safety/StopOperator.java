@@ -89,10 +89,10 @@ final class StopOperator {
         world.seen.add(what + value.name().toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
-    /** Sends or repeats a request to stop the nodes of the given chunks. */
+    /** Sends or repeats a request to stop the nodes of the given chunks, even if that blocks writes. */
     void request(final StopMode mode, final long durationMs, final List<Integer> chunks) {
         final List<Integer> nodes = chunks.stream().map(fleet::nodeOf).toList();
-        send(new StopRequest(owner, mode, durationMs, "operator", 0, nodes), new TreeSet<>(nodes));
+        send(new StopRequest(owner, mode, durationMs, "operator", 0, nodes, true), new TreeSet<>(nodes));
     }
 
     private StopRequest anyRequest() {
@@ -105,12 +105,17 @@ final class StopOperator {
                         .get(chunk.id() - 1);
         domain = domainId == 0 ? "" : chunk.domains().get(level);
         final int nodes = (domainId == 0 ? 1 : 0) + (world.chance(400) ? 1 + world.below(2) : 0);
+        final StopMode mode = MODES.get(world.below(MODES.size()));
+        final long durationMs = world.chance(150) ? 50_000 : world.between(500, 6_000);
+        // Not a further draw, which would change the recorded histories that once failed.
+        final boolean allowsBlockedWrites = durationMs % 2 == 0;
         return new StopRequest(
                 owner,
-                MODES.get(world.below(MODES.size())),
-                world.chance(150) ? 50_000 : world.between(500, 6_000),
+                mode,
+                durationMs,
                 "operator",
                 domainId,
-                Stream.generate(fleet::anyNode).limit(nodes).toList());
+                Stream.generate(fleet::anyNode).limit(nodes).toList(),
+                allowsBlockedWrites);
     }
 }

@@ -54,11 +54,21 @@ class KeeperStopTest {
                     .map(Extent::id)
                     .toList();
 
+            // Two of three replicas are a quorum. The erasure code needs no more shards for a write than for a read.
+            final long unwritable = extents.stream()
+                    .filter(extent -> extent.kind().needed() == 1)
+                    .filter(extent -> extent.currentChunks().stream()
+                                    .filter(nodes::contains)
+                                    .count()
+                            == 2)
+                    .count();
+
             final StopResult result = awaitStopCheck(StopMode.CHECK, nodes);
 
             assertThat(result.answer())
                     .as("%s", nodes)
-                    .isEqualTo(unreadable.isEmpty() ? StopAnswer.YES : StopAnswer.NO);
+                    .isEqualTo(unreadable.isEmpty() && unwritable == 0 ? StopAnswer.YES : StopAnswer.NO);
+            assertThat(result.ems().getFirst().unwritable()).isEqualTo(unwritable);
             assertThat(result.ems().getFirst().unreadable()).isEqualTo(unreadable.size());
             assertThat(unreadable.isEmpty() ? List.of(0L) : unreadable)
                     .contains(result.ems().getFirst().example());
@@ -73,21 +83,25 @@ class KeeperStopTest {
         final List<Integer> chunks = extent.currentChunks();
         store.server.require(store.server.maintenance(store.operator, chunks.get(1), true));
         final StopResult before = awaitStopCheck(StopMode.CHECK, chunks.subList(0, 1));
-        assertThat(before.answer()).isEqualTo(StopAnswer.YES);
+        assertThat(before.ems().getFirst().unreadable()).isZero();
+        assertThat(before.ems().getFirst().unwritable()).isEqualTo(1);
         assertThat(before.ems().getFirst().lastCopy()).isEqualTo(1);
 
         store.disks.of(chunks.get(2)).refusesWrites = true;
         assertThat(store.write(extent.id())).isTrue();
         store.runFor(200);
 
-        assertThat(store.checkStop(OWNER, StopMode.CHECK, chunks.subList(0, 1)).answer())
-                .isEqualTo(StopAnswer.NO);
+        assertThat(store.checkStop(OWNER, StopMode.CHECK, chunks.subList(0, 1))
+                        .ems()
+                        .getFirst()
+                        .unreadable())
+                .isEqualTo(1);
     }
 
     @Test
     void shouldNotRelyOnARestartedDiskBeforeItIsCompared() {
         final List<Integer> chunks = store.fill(1, Store.REPLICAS).getFirst().currentChunks();
-        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 2)).answer())
+        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 1)).answer())
                 .isEqualTo(StopAnswer.YES);
         final Disk last = store.disks.of(chunks.get(2));
         store.disks.maxDelayMs = 10_000;
@@ -96,7 +110,7 @@ class KeeperStopTest {
         last.incarnation++;
         store.runFor(2_000);
 
-        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 2)).answer())
+        assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 1)).answer())
                 .isEqualTo(StopAnswer.NO);
     }
 

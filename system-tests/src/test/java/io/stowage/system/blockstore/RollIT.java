@@ -76,7 +76,8 @@ class RollIT {
             // The command waits for the test, which owns the processes.
             final String command = "cd '" + scratch + "' && echo \"restart $ROLL_NODES\" && "
                     + "until rm restarted 2>/dev/null; do [ -d ca ] || exit 1; sleep 0.2; done";
-            try (ServerProcess roll = start("node", "roll", "--by", "rack", "--from", "rack-1", "--run", command)) {
+            try (ServerProcess roll = start(
+                    "node", "roll", "--by", "rack", "--from", "rack-1", "--wait-for", "restart", "--run", command)) {
                 for (int member = 0; member < MemberFleet.MEMBERS; member++) {
                     final List<Daemon> rack = store.daemons.subList(2 * member, 2 * member + 2);
                     assertThat(roll.await("restart node"))

@@ -71,7 +71,7 @@ class ConsoleIT {
                         ConsoleFixture.ip(9 + i / 2),
                         "port",
                         ConsoleFixture.FIRST_PORT + i % 2));
-        fixture.sendChecked("maintenance", "node", 3, "on", true);
+        fixture.sendChecked("maintenance", "node", 3, "on", true, "force", true);
         fixture.send(
                 "reserveForAllocation",
                 "em",

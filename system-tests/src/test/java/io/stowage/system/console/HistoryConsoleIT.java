@@ -209,7 +209,7 @@ class HistoryConsoleIT {
         final Browser page = page(1_440, "");
         try (ConsoleFixture server = new ConsoleFixture(directory, 8)) {
             server.addNode("<b>n1</b>", "z", "<img src=x>", 2, ConsoleFixture.GIB);
-            server.sendChecked("maintenance", "node", 1, "on", true);
+            server.sendChecked("maintenance", "node", 1, "on", true, "force", true);
             try (ServerProcess second = ServerProcess.start("journal", "console", directory.toString())) {
                 page.open(second.await("http://"));
 

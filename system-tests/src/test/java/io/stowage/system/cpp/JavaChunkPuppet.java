@@ -9,6 +9,7 @@ import io.stowage.client.chunk.ChunkListener;
 import io.stowage.client.chunk.ChunkMeasurement;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkSettings;
+import io.stowage.client.chunk.internal.BootId;
 import io.stowage.client.chunk.internal.ChunkProtocol;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.frame.OfferCode;
@@ -80,6 +81,7 @@ final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
                 new ChunkRegistration("n" + node, "10.0.0." + node, "z", "r", "", port, "", 1 << 30, 5);
         final ChunkProtocol protocol =
                 ChunkProtocol.create(ChunkSettings.DEFAULTS, registration, identity, this::measure, this);
+        protocol.bootId(BootId.ofKernel());
         if (hasDirectory) {
             protocol.register();
         }

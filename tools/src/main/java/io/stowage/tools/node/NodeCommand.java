@@ -10,11 +10,9 @@ import io.stowage.common.status.NewRefusals;
 import io.stowage.common.status.Rows;
 import io.stowage.common.status.Usage;
 import io.stowage.common.text.Page;
-import io.stowage.common.text.Quantity;
 import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.server.health.Fleet;
-import io.stowage.tools.cli.Candidates;
 import io.stowage.tools.cli.Column;
 import io.stowage.tools.cli.Confirmation;
 import io.stowage.tools.cli.Group;
@@ -25,19 +23,18 @@ import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.connect.ListCommand;
 import io.stowage.tools.connect.TableCommand;
 import io.stowage.tools.drain.DrainCommands;
+import io.stowage.tools.node.stop.MaintenanceCommand;
 import io.stowage.tools.node.stop.MayStop;
 import io.stowage.tools.node.stop.RollCommand;
 import io.stowage.tools.node.stop.Unlock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code stowage node}: the commands that list and manage storage machines. */
@@ -54,7 +51,7 @@ import picocli.CommandLine.Parameters;
             DrainCommands.DrainNodes.class,
             NodeDrains.Replace.class,
             NodeDrains.Remove.class,
-            NodeCommand.Maintenance.class,
+            MaintenanceCommand.class,
             MayStop.class,
             Unlock.class,
             RollCommand.class
@@ -228,68 +225,6 @@ public final class NodeCommand extends Group {
             return printOutcome(
                     operator.command(() -> operator.client().moveNode(node, zone, rack, brick)),
                     "node " + node + " is located in " + zone + '/' + rack + (brick.isEmpty() ? "" : '/' + brick),
-                    "node",
-                    node);
-        }
-    }
-
-    /** Starts or ends a node's maintenance. */
-    @Command(
-            name = "maintenance",
-            description = "Start or end a node's maintenance, during which its chunks receive no new segments.")
-    static final class Maintenance extends ActionCommand {
-        @Parameters(index = "0", paramLabel = "NODE", description = "Node: its id, name or IP.")
-        private IdOrName named = IdOrName.NONE;
-
-        @Parameters(
-                index = "1",
-                paramLabel = "on|off",
-                completionCandidates = Candidates.Switch.class,
-                description = "Start or end maintenance.")
-        private String switched = "";
-
-        @Option(
-                names = "--minutes",
-                paramLabel = "N",
-                description = "End maintenance automatically after this many minutes.")
-        private long minutes;
-
-        @Option(
-                names = "--for",
-                paramLabel = "TIME",
-                description = "End maintenance automatically after this time, as in 2h.")
-        private @Nullable String duration;
-
-        private long durationMs;
-
-        @Override
-        protected void check() {
-            if (!switched.equals("on") && !switched.equals("off")) {
-                throw new ParameterException(spec().commandLine(), "write on or off, not '" + switched + "'");
-            }
-            if (minutes < 0) {
-                throw new ParameterException(spec().commandLine(), "--minutes must not be negative: " + minutes);
-            }
-            try {
-                durationMs = duration == null
-                        ? TimeUnit.MINUTES.toMillis(minutes)
-                        : TimeUnit.NANOSECONDS.toMillis(Quantity.TIME.read(duration));
-            } catch (final IllegalArgumentException notATime) {
-                throw new ParameterException(
-                        spec().commandLine(), "'" + duration + "' of --for: " + notATime.getMessage(), notATime);
-            }
-        }
-
-        @Override
-        protected int run(final BlockingOperator operator) {
-            final int node = named.node(operator);
-            final boolean on = switched.equals("on");
-            // Use the server's clock, because the server enforces the deadline.
-            final long untilMs = durationMs == 0 ? 0 : operator.status().timeMs() + durationMs;
-            return printOutcome(
-                    operator.command(() -> operator.client().maintenance(node, untilMs, on)),
-                    "node " + node
-                            + (on ? " is in maintenance: its chunks receive no new segments" : " is back in service"),
                     "node",
                     node);
         }

@@ -339,7 +339,7 @@ class AllStatesTest {
             site.run(
                     "{'command':'reserveForAllocation','em':21,'version':1,'items':[{'tier':'CAPACITY','provision':'THICK','replicas':3}]}");
             for (int node = 1; node <= 3; node++) {
-                site.run("{'command':'maintenance','node':%d,'on':true}".formatted(node));
+                site.run("{'command':'maintenance','node':%d,'on':true,'force':true}".formatted(node));
             }
 
             assertThat(site.diagnosis().findings())
@@ -430,7 +430,7 @@ class AllStatesTest {
             if (isolation != Isolation.NONE) {
                 run(
                         isolation == Isolation.MAINTENANCE
-                                ? "{'command':'maintenance','node':1,'on':true}"
+                                ? "{'command':'maintenance','node':1,'on':true,'force':true}"
                                 : "{'command':'isolate','chunk':1,'on':true}");
             }
             if (admin == AdminState.REMOVING) {

@@ -238,7 +238,8 @@ class DataSafetyTest {
     @Test
     void shouldShowSpreadCountsOfAPoolWithoutEligibleChunks() {
         IntStream.rangeClosed(1, NODES)
-                .forEach(node -> site.run("{'command':'maintenance','node':%d,'on':true}".formatted(node)));
+                .forEach(
+                        node -> site.run("{'command':'maintenance','node':%d,'on':true,'force':true}".formatted(node)));
         reportSpread(POORLY_SPREAD);
 
         assertThat(status()).contains("9 extents depend on one rack");

@@ -184,7 +184,7 @@ class MovesTest {
         threeRacks();
         reportSegments(100, 100, 100, 100, 200);
         site.run("{'command':'removeChunk','chunk':1}");
-        site.run("{'command':'maintenance','node':2,'on':true}");
+        site.run("{'command':'maintenance','node':2,'on':true,'force':true}");
         site.runUnchecked(MOVE.formatted(version + 1, "[1,3,5]", 1, false));
 
         assertThat(flat(site.health()))
@@ -231,7 +231,7 @@ class MovesTest {
         assertThat(checkStop(1, 2, 3).answer()).isEqualTo(Answer.NO);
         assertThat(checkStop(1, 2, 3).reasons().getFirst()).contains("at least 134 extents, and only 100 segments");
 
-        site.run("{'command':'maintenance','node':2,'on':true}");
+        site.run("{'command':'maintenance','node':2,'on':true,'force':true}");
         assertNotKnown(checkStop(1), "n2:10201");
         assertThat(checkStop(2).answer()).isEqualTo(Answer.YES);
         site.run("{'command':'maintenance','node':2,'on':false}");

@@ -117,7 +117,8 @@ class SurvivalSpaceTest {
         requireRack();
         allocate("'provision':'THIN','ec':'4+2'", 10);
         IntStream.of(7, 8, 9)
-                .forEach(node -> site.run("{'command':'maintenance','node':%d,'on':true}".formatted(node)));
+                .forEach(
+                        node -> site.run("{'command':'maintenance','node':%d,'on':true,'force':true}".formatted(node)));
 
         allocate(CODE, 1);
         assertThat(site.health()).doesNotContain("FULL", "SURVIVAL_IMPOSSIBLE");

@@ -100,7 +100,7 @@ class TotalsTest {
 
             for (final Site site : List.of(small, large)) {
                 site.run("{'command':'diskGone','ip':'10.0.0.1','port':1}");
-                site.run("{'command':'maintenance','node':2,'on':true}");
+                site.run("{'command':'maintenance','node':2,'on':true,'force':true}");
                 site.run("{'command':'diskGone','ip':'10.0.0.2','port':2}");
                 site.run("{'command':'removeChunk','chunk':3}");
                 site.keepAlive(4, 64 * GIB, true);
@@ -260,7 +260,7 @@ class TotalsTest {
                     "{'command':'keepAlive','chunk':%d,'fence':'last','tiers':{'CAPACITY':{'total':%s}}}"
                             .formatted(chunk, oneOf("0", "270000000")),
                     "{'command':'isolate','chunk':%d,'on':true}".formatted(chunk),
-                    "{'command':'maintenance','node':%d,'on':true}".formatted(1 + chunk % nodes),
+                    "{'command':'maintenance','node':%d,'on':true,'force':true}".formatted(1 + chunk % nodes),
                     "{'command':'removeChunk','chunk':%d}".formatted(chunk),
                     "{'command':'diskGone',%s,'port':%d}".formatted(address, chunk),
                     "{'command':'diskGone',%s,'port':0,'faultPort':%d,'fault':'STATE_UNSAVED'}"

@@ -48,6 +48,9 @@ public interface ChunkProtocol {
         return ChunkAccess.INSTANCE.newProtocol(settings, registration, identity, probe, listener);
     }
 
+    /** Sets the {@link BootId} for the keepalives, which otherwise have none. */
+    void bootId(long id);
+
     /**
      * Handles a newly opened session, which must be authenticated for the identity's sender id.
      *

@@ -60,6 +60,9 @@ public final class Keeper {
             final KeeperSettings settings,
             final ErrorHandler errors) {
         parts = new KeeperParts(extentTable, daemons, link, settings, errors);
+        if (link != null) {
+            parts.accounting.index().writeQuorum(link.writeQuorum());
+        }
         loop = new KeeperLoop(parts);
         events = new ServerEvents(parts);
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MaintenanceWatch {
     private static final int MIN_BLOCK_LENGTH = FirstBlock.length(MaintenanceDecoder.class);
+    private static final int MIN_STOP_BLOCK_LENGTH = FirstBlock.length(CheckStopDecoder.class);
 
     private final String node;
     private final IpAddresses.@Nullable Words address;
@@ -84,8 +85,8 @@ public final class MaintenanceWatch {
      */
     private boolean isNewHold(final Engine engine, final DirectBuffer buffer, final int offset, final int length) {
         header.wrap(buffer, offset);
-        if (header.blockLength() < CheckStopDecoder.BLOCK_LENGTH
-                || length < MessageHeaderDecoder.ENCODED_LENGTH + CheckStopDecoder.BLOCK_LENGTH) {
+        if (header.blockLength() < MIN_STOP_BLOCK_LENGTH
+                || length < MessageHeaderDecoder.ENCODED_LENGTH + MIN_STOP_BLOCK_LENGTH) {
             return false;
         }
         stop.wrapAndApplyHeader(buffer, offset, header);

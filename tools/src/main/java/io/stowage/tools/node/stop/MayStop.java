@@ -3,7 +3,6 @@ package io.stowage.tools.node.stop;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.client.blocking.StopLock;
 import io.stowage.client.blocking.internal.ClusterQueries;
-import io.stowage.client.blocking.internal.SpreadQueries;
 import io.stowage.codecs.StopMode;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.Json;
@@ -15,7 +14,6 @@ import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.connect.OptionConverters;
 import io.stowage.tools.drain.NodeChoice;
 import io.stowage.tools.drain.StopSet;
-import io.stowage.tools.drain.UnexplainedOption;
 import io.stowage.tools.node.stop.StopCheck.Answer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,11 +26,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** {@code stowage node may-stop}: checks whether all data stays readable if a set of nodes is stopped. */
+/** {@code stowage node may-stop}: checks whether all data stays readable and writable if a set of nodes is stopped. */
 @Command(
         name = "may-stop",
         description = {
-            "Check whether all data stays readable if these nodes stop now, all at once. Changes nothing without --hold.",
+            "Check whether all data stays readable and writable if these nodes stop now, all at once. Changes nothing without --hold.",
             "Exit status 0: yes; 4: no; 5: unknown, with a list of the extent managers that have not answered."
         })
 public final class MayStop extends ClientCommand {
@@ -52,12 +50,13 @@ public final class MayStop extends ClientCommand {
     private @Nullable String lockId;
 
     @Mixin
-    private UnexplainedOption unexplained = new UnexplainedOption();
+    private StopWaivers waivers = new StopWaivers();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     private long holdMs;
+    private boolean coversWrites;
 
     @Override
     protected void check() {
@@ -77,6 +76,7 @@ public final class MayStop extends ClientCommand {
         FeatureLevelChecks.require(operator, FeatureLevel.V0_3, "the check before a stop");
         final StopSet set = nodes.stopSet(operator);
         final int level = new ClusterQueries(operator).rules().level();
+        coversWrites = level >= FeatureLevel.V0_9 && !waivers.allowsBlockedWrites();
         final Quorum quorum = Quorum.of(operator, connection());
         final List<String> cautions = Stream.concat(
                         quorum.majorityLoss(set).stream(), quorum.unknownLocationWarning().stream())
@@ -87,48 +87,16 @@ public final class MayStop extends ClientCommand {
         try (Running running = Running.until(null, spec().commandLine())) {
             if (holdMs == 0) {
                 final StopSession session =
-                        StopSession.forChecks(operator, running).with(unexplained);
+                        StopSession.forChecks(operator, running).with(waivers);
                 session.lock().map(StopSession::describe).ifPresent(cautions::add);
-                return print(checkWithoutLock(session, set).withCautions(cautions), set, "");
+                return print(LocklessCheck.run(session, set).withCautions(cautions), set, "");
             }
             final StopSession session = new StopSession(
                             operator, running, "node may-stop --hold", holdMs, StopSession.FAILOVER_MS)
-                    .with(unexplained);
+                    .with(waivers);
             final StopReport report = lockId == null ? hold(session, set, quorum) : extend(session, set, lockId);
             return print(report.withCautions(cautions), set, session.isHolding() ? session.id() : "");
         }
-    }
-
-    private StopReport checkWithoutLock(final StopSession session, final StopSet set) {
-        try {
-            return session.awaitAnswer(StopMode.CHECK, set)
-                    .orElseGet(() -> session.call(state -> inferred(state, set)));
-        } finally {
-            session.release();
-        }
-    }
-
-    /**
-     * Infers from space totals whether the nodes may stop, for when the server is too busy for a full check. This
-     * assumes that every extent survives the loss of one node, so a "yes" becomes "not known" if the extent managers
-     * report otherwise.
-     */
-    private StopReport inferred(final BlockingOperator state, final StopSet set) {
-        final String busy = "too many checks are running, so the extent managers were not asked";
-        final StopReport report = StopReport.inferred(state, set);
-        if (report.answer() == Answer.YES
-                && new SpreadQueries(state)
-                        .spread().stream().anyMatch(row -> row.nodes().none() > 0)) {
-            final List<String> reasons = List.of("some extents depend on a single node", busy);
-            return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), List.of(), List.of(), false);
-        }
-        final List<String> obstacles = unexplained.isIgnored()
-                ? List.of()
-                : UnexplainedOption.obstacles(state, StopReport.chunkIds(state, set));
-        if (report.answer() == Answer.YES && !obstacles.isEmpty()) {
-            return new StopReport(Answer.NOT_KNOWN, obstacles, List.of(busy), List.of(), List.of(), false);
-        }
-        return report.withCautions(List.of(busy));
     }
 
     private static StopReport hold(final StopSession session, final StopSet set, final Quorum quorum) {
@@ -173,7 +141,10 @@ public final class MayStop extends ClientCommand {
             object.put("lock", lock);
             terminal().line(Json.line(object));
         } else {
-            final Lines lines = text(report, set.names());
+            final Lines lines = StopText.of(report, set.names(), coversWrites);
+            if (report.objectsOnlyToWrites()) {
+                lines.add("override", "--allow-blocked-writes, if those writes may wait or fail");
+            }
             if (!lock.isEmpty()) {
                 lines.add("held", "in maintenance until " + StopSession.deadline(holdMs))
                         .add("extend", "the same command with --lock " + lock)
@@ -183,31 +154,5 @@ public final class MayStop extends ClientCommand {
         }
         terminal().flush();
         return report.exitCode();
-    }
-
-    private static Lines text(final StopReport report, final String names) {
-        final Lines lines = new Lines();
-        final String drain = "empty them first with 'stowage node drain'";
-        switch (report.answer()) {
-            case YES ->
-                lines.add("yes", "all data stays readable without " + names).add("because", report.reasons());
-            case NO ->
-                lines.add("no", "data cannot be read without " + names)
-                        .add("because", report.reasons())
-                        .add("remedy", "stop fewer nodes, or " + drain);
-            case NOT_KNOWN ->
-                lines.add("not known", "whether all data stays readable without " + names)
-                        .add("because", report.reasons())
-                        .add(
-                                "ask",
-                                report.emsToQuery().isEmpty()
-                                        ? ""
-                                        : "extent manager "
-                                                + Lines.abbreviate(report.emsToQuery().stream()
-                                                        .map(Integer::toUnsignedString)
-                                                        .toList()))
-                        .add("remedy", "stop one node at a time while 'stowage health' finds nothing, or " + drain);
-        }
-        return lines.add("caution", report.cautions());
     }
 }

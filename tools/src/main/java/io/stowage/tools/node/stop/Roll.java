@@ -128,19 +128,31 @@ final class Roll {
         final List<ChunkRow> before = set.chunks(session.call(Fleet::of)).stream()
                 .filter(chunk -> isResumed ? chunk.health() != Health.LOST : !FleetSearch.isDead(chunk))
                 .toList();
+        final BootIds boots = session.call(BootIds::of);
+        if (options.evidence() == RollWaits.Evidence.REBOOT) {
+            session.call(state -> boots.require(state, before));
+        }
         runCommand(group);
         final long endedMs = serverTimeMs();
         final Map<Integer, Long> firstKeepAliveMs = new HashMap<>();
         await(group, () -> {
             renewHold();
-            return RollWaits.chunks(session.call(Fleet::of), before, endedMs, firstKeepAliveMs, options.evidence())
+            // Read first, so that the chunks' state is not older than the reboot.
+            final BootIds now = session.call(BootIds::of);
+            return RollWaits.chunks(
+                            session.call(Fleet::of),
+                            before,
+                            chunk -> now.hasRebootedSince(boots, chunk),
+                            endedMs,
+                            firstKeepAliveMs,
+                            options.evidence())
                     .or(() -> missingMembers(membersUp));
         });
         log.print(Event.BACK, group, Text.count(before.size(), "chunk") + " back in service");
     }
 
     /**
-     * Makes one attempt to put the group's nodes in maintenance, provided that all data stays readable and the cluster
+     * Makes one attempt to put the group's nodes in maintenance, provided that all data stays readable and writable, and the cluster
      * keeps its majority without them. Returns what to wait for, or empty on success.
      *
      * @param isResumed whether a failed rolling restart left these nodes in maintenance.
@@ -186,10 +198,12 @@ final class Roll {
         final boolean isPermanentlyBlocked = session.call(state -> RollWaits.isPermanentlyBlocked(state, report, set));
         if (isPermanentlyBlocked && wasPermanentlyBlocked) {
             failureStatus = report.exitCode();
-            throw new ToolException(
-                    (report.answer() == Answer.NO ? "it may not stop" : "it is not known whether it may stop")
-                            + ", and waiting will not change that: " + report.summary()
-                            + ". Roll in smaller groups, as with --by node, or spread the data wider");
+            throw new ToolException((report.answer() == Answer.NO
+                            ? "it may not stop"
+                            : "it is not known whether it may stop")
+                    + ", and waiting will not change that: " + report.summary()
+                    + ". Roll in smaller groups, as with --by node, or spread the data wider"
+                    + (report.objectsOnlyToWrites() ? ". If writes may wait or fail, add --allow-blocked-writes" : ""));
         }
         wasPermanentlyBlocked = isPermanentlyBlocked;
     }

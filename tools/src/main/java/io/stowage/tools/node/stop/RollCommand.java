@@ -3,6 +3,7 @@ package io.stowage.tools.node.stop;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.DomainLevel;
 import io.stowage.codecs.StopMode;
+import io.stowage.common.status.FleetSearch;
 import io.stowage.common.status.Lines;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
@@ -12,10 +13,11 @@ import io.stowage.tools.cli.Running;
 import io.stowage.tools.connect.ClientCommand;
 import io.stowage.tools.connect.FeatureLevelChecks;
 import io.stowage.tools.drain.StopSet;
-import io.stowage.tools.drain.UnexplainedOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "roll",
         description = {
-            "Rolling restart: run a command for one rack at a time, and only if all data stays readable without that rack.",
+            "Rolling reboot: run a command for one rack at a time, if all data stays readable and writable without it.",
             "Holds the stop lock throughout. Exits with 4 or 5, like may-stop, if a group can never stop safely, and"
                     + " with 1 on any other failure."
         })
@@ -55,7 +57,7 @@ public final class RollCommand extends ClientCommand {
     private @Nullable String from;
 
     @Mixin
-    private UnexplainedOption unexplained = new UnexplainedOption();
+    private StopWaivers waivers = new StopWaivers();
 
     @Option(names = "--dry-run", description = "List the groups, and whether each may stop now. Takes no lock.")
     private boolean isDryRun;
@@ -83,16 +85,28 @@ public final class RollCommand extends ClientCommand {
                         + "; roll in smaller groups, or move members");
             });
         }
+        if (!isDryRun && options.evidence() == RollWaits.Evidence.REBOOT) {
+            // Before the first group, so that the roll does not stop halfway.
+            final Set<Integer> nodes = groups.stream()
+                    .flatMap(group -> group.stopSet(operator).ids().stream())
+                    .collect(Collectors.toSet());
+            BootIds.of(operator)
+                    .require(
+                            operator,
+                            operator.chunks().stream()
+                                    .filter(chunk -> nodes.contains(chunk.node()) && !FleetSearch.isDead(chunk))
+                                    .toList());
+        }
         final RollLog log = new RollLog(terminal(), json);
         quorum.unknownLocationWarning().ifPresent(warning -> log.print(RollLog.Event.CAUTION, null, warning));
         try (Running running = Running.until(null, spec().commandLine())) {
             if (isDryRun) {
-                return preview(StopSession.forChecks(operator, running).with(unexplained), groups, quorum);
+                return preview(StopSession.forChecks(operator, running).with(waivers), groups, quorum);
             }
             // The process id makes the holder differ from that of a second process that resumes the same roll.
             final String command = "node roll, pid " + ProcessHandle.current().pid();
             final StopSession session =
-                    new StopSession(operator, running, command, options.holdMs(), options.holdMs()).with(unexplained);
+                    new StopSession(operator, running, command, options.holdMs(), options.holdMs()).with(waivers);
             return new Roll(session, () -> session.call(state -> Quorum.of(state, connection())), options, log)
                     .run(groups, all, from != null);
         }

@@ -11,17 +11,16 @@ final class RollOptions {
     @Option(
             names = "--run",
             paramLabel = "COMMAND",
-            description = "Shell command that restarts one group. Its environment has ROLL_GROUP, and ROLL_NODES,"
+            description = "Shell command that reboots one group. Its environment has ROLL_GROUP, and ROLL_NODES,"
                     + " ROLL_ADDRESSES and ROLL_NODE_IDS as lists separated by spaces.")
     private String command = "";
 
     @Option(
             names = "--wait-for",
-            paramLabel = "restart|keepalive",
-            description =
-                    "What shows that a chunk is back: its daemon has restarted, or it has sent any keepalive after the"
-                            + " command. Use keepalive only if the command returns when its work is over. Default: restart.")
-    private RollWaits.Evidence evidence = RollWaits.Evidence.RESTART;
+            paramLabel = "reboot|restart|keepalive",
+            description = "What shows that a chunk is back: its node has rebooted, its daemon has restarted, or it has"
+                    + " sent any keepalive after the command. Default: reboot.")
+    private RollWaits.Evidence evidence = RollWaits.Evidence.REBOOT;
 
     @Option(
             names = "--hold",

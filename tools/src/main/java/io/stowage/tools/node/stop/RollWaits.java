@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -33,6 +34,11 @@ final class RollWaits {
      * as healthy until its session times out.
      */
     enum Evidence {
+        /**
+         * The chunk reports a new boot ID, and has sent a keepalive after the command. A restart of its daemon is not
+         * enough, because a package upgrade restarts it before the node goes down.
+         */
+        REBOOT,
         /**
          * The chunk's daemon has restarted (it has a new incarnation number), and has sent a keepalive after the
          * restart command.
@@ -49,6 +55,7 @@ final class RollWaits {
      * back.
      *
      * @param before the chunks as they were before the command.
+     * @param hasRebooted whether the chunk with an ID has reported a new boot ID since then.
      * @param endedMs the server time when the command ended.
      * @param firstKeepAliveMs the time of each chunk's first keepalive after {@code endedMs}, accumulated across calls.
      *     The server timestamps a keepalive at its next tick, so only a second one was certainly sent after the
@@ -57,6 +64,7 @@ final class RollWaits {
     static Optional<String> chunks(
             final Fleet fleet,
             final List<ChunkRow> before,
+            final IntPredicate hasRebooted,
             final long endedMs,
             final Map<Integer, Long> firstKeepAliveMs,
             final Evidence evidence) {
@@ -68,7 +76,12 @@ final class RollWaits {
             }
             final String whyNotBack = chunk == null
                     ? ""
-                    : whyNotBack(previous, chunk, firstKeepAliveMs.getOrDefault(previous.chunk(), endedMs), evidence);
+                    : whyNotBack(
+                            previous,
+                            chunk,
+                            hasRebooted,
+                            firstKeepAliveMs.getOrDefault(previous.chunk(), endedMs),
+                            evidence);
             if (!whyNotBack.isEmpty()) {
                 missing.add(fleet.name(previous) + " (" + whyNotBack + ')');
             }
@@ -77,9 +90,15 @@ final class RollWaits {
     }
 
     private static String whyNotBack(
-            final ChunkRow previous, final ChunkRow chunk, final long afterMs, final Evidence evidence) {
+            final ChunkRow previous,
+            final ChunkRow chunk,
+            final IntPredicate hasRebooted,
+            final long afterMs,
+            final Evidence evidence) {
         if (FleetSearch.isDead(chunk)) {
             return "down";
+        } else if (evidence == Evidence.REBOOT && !hasRebooted.test(chunk.chunk())) {
+            return chunk.incarnation() == previous.incarnation() ? "not rebooted" : "restarted, but not rebooted";
         } else if (evidence == Evidence.RESTART && chunk.incarnation() == previous.incarnation()) {
             return "not restarted";
         } else if (chunk.lastKeepAliveMs() <= afterMs) {
@@ -157,7 +176,7 @@ final class RollWaits {
      * could change that.
      */
     static boolean isPermanentlyBlocked(final BlockingQueries state, final StopReport report, final StopSet set) {
-        if (report.answer() != Answer.NO) {
+        if (report.answer() != Answer.NO && !report.objectsOnlyToWrites()) {
             return report.answer() == Answer.NOT_KNOWN && report.isPermanentlyUnknown();
         }
         final Set<Integer> stopping = Set.copyOf(set.ids());

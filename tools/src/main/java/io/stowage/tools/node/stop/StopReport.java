@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,10 @@ record StopReport(
     static StopReport of(final BlockingQueries state, final StopSet set, final StopResult result) {
         final List<StopResult.Em> ems = result.ems();
         if (result.answer() == StopAnswer.NO) {
-            final List<String> reasons = describe(ems, em -> em.unreadable() > 0);
+            final List<String> reasons = ems.stream()
+                    .filter(em -> em.unreadable() + em.unwritable() > 0)
+                    .map(em -> name(em.em()) + ' ' + (em.unreadable() > 0 ? unreadable(em) : belowQuorum(em)))
+                    .collect(Collectors.toCollection(ArrayList::new));
             reasons.addAll(othersOutOfService(state, set));
             return new StopReport(Answer.NO, reasons, List.of(), List.of(), ems, false);
         }
@@ -79,7 +81,10 @@ record StopReport(
         if (result.answer() != StopAnswer.YES && bySums.answer() == Answer.NO) {
             return new StopReport(Answer.NO, bySums.reasons(), List.of(), List.of(), ems, false);
         }
-        final List<String> reasons = describe(ems, StopReport::isUncertain);
+        final List<String> reasons = ems.stream()
+                .filter(StopReport::isUncertain)
+                .map(em -> name(em.em()) + ' ' + finding(em))
+                .collect(Collectors.toCollection(ArrayList::new));
         refused.forEach(id -> reasons.add(name(id) + " may hold anything there: its last space report was refused"));
         if (ems.stream().anyMatch(em -> em.basis() == StopBasis.OTHERS_UNAVAILABLE)) {
             reasons.addAll(othersOutOfService(state, set));
@@ -101,12 +106,19 @@ record StopReport(
     }
 
     private static StopReport yes(final List<StopResult.Em> ems) {
-        final List<String> cautions = ems.stream()
-                .filter(em -> em.lastCopy() > 0)
-                .map(em -> name(em.em()) + " has " + Text.count(em.lastCopy(), "extent")
-                        + " that would be left without redundancy")
-                .toList();
-        final List<String> reasons = ems.isEmpty() ? List.of("nothing is read from there") : describe(ems, _ -> true);
+        final List<String> cautions = new ArrayList<>();
+        for (final StopResult.Em em : ems) {
+            if (em.unwritable() > 0) {
+                cautions.add(name(em.em()) + ' ' + belowQuorum(em));
+            }
+            if (em.lastCopy() > 0) {
+                cautions.add(name(em.em()) + " has " + Text.count(em.lastCopy(), "extent")
+                        + " that would be left without redundancy");
+            }
+        }
+        final List<String> reasons = ems.isEmpty()
+                ? List.of("nothing is read from there")
+                : ems.stream().map(em -> name(em.em()) + ' ' + finding(em)).toList();
         return new StopReport(Answer.YES, reasons, cautions, List.of(), ems, false);
     }
 
@@ -119,6 +131,15 @@ record StopReport(
                 .anyMatch(em -> em.basis() == StopBasis.SEVERAL_SEGMENTS
                         || em.basis() == StopBasis.SINGLE_SEGMENTS
                         || em.basis() == StopBasis.TOO_OLD);
+    }
+
+    /** Returns whether the answer is not yes because of the write quorum, and no extent is known to become unreadable. */
+    boolean objectsOnlyToWrites() {
+        return answer != Answer.YES
+                && ems.stream().allMatch(em -> em.unreadable() == 0)
+                && ems.stream()
+                        .anyMatch(em ->
+                                answer == Answer.NO ? em.unwritable() > 0 : em.basis() == StopBasis.WRITES_NOT_COUNTED);
     }
 
     boolean leavesLastCopies() {
@@ -163,17 +184,12 @@ record StopReport(
         return em.basis() == StopBasis.COUNTED ? em.unverified() > 0 : em.basis() != StopBasis.INFERRED;
     }
 
-    private static List<String> describe(final List<StopResult.Em> ems, final Predicate<StopResult.Em> which) {
-        return ems.stream()
-                .filter(which)
-                .map(em -> name(em.em()) + ' ' + finding(em))
-                .collect(Collectors.toCollection(ArrayList::new));
-    }
-
     private static String finding(final StopResult.Em em) {
         final String uncounted = "does not count its extents, and ";
         return switch (em.basis()) {
-            case COUNTED -> count(em);
+            case COUNTED -> em.unverified() > 0 ? unverified(em) : "has counted no extent that would become unreadable";
+            case WRITES_NOT_COUNTED ->
+                "may have extents that would fall below their write quorum, and needs an upgrade to count them";
             case INFERRED -> "has at most one segment of each extent there, may lose one, and misses none";
             case UNEXPLAINED_SEGMENTS -> "has unexplained segments there";
             case LISTING_DISKS -> "has just started and is still listing the disks";
@@ -189,15 +205,18 @@ record StopReport(
         };
     }
 
-    private static String count(final StopResult.Em em) {
-        if (em.unreadable() > 0) {
-            return "has " + Text.count(em.unreadable(), "extent") + " that would become unreadable, such as extent "
-                    + em.example();
-        }
-        return em.unverified() > 0
-                ? "has " + Text.count(em.unverified(), "extent")
-                        + " that would depend on disks not verified since their restart"
-                : "has counted no extent that would become unreadable";
+    private static String unreadable(final StopResult.Em em) {
+        return "has " + Text.count(em.unreadable(), "extent") + " that would become unreadable, such as extent "
+                + em.example();
+    }
+
+    private static String belowQuorum(final StopResult.Em em) {
+        return "has " + Text.count(em.unwritable(), "extent") + " that would fall below the write quorum";
+    }
+
+    private static String unverified(final StopResult.Em em) {
+        return "has " + Text.count(em.unverified(), "extent")
+                + " that would depend on disks not verified since their restart";
     }
 
     private static List<String> othersOutOfService(final BlockingQueries state, final StopSet set) {

@@ -16,7 +16,6 @@ import io.stowage.common.text.ToolException;
 import io.stowage.tools.cli.Progress;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.drain.StopSet;
-import io.stowage.tools.drain.UnexplainedOption;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.SecureRandom;
@@ -70,7 +69,7 @@ final class StopSession {
     private String formerHolder;
 
     private boolean isInterrupted;
-    private boolean ignoresUnexplained;
+    private StopWaivers waivers = new StopWaivers();
 
     /**
      * Creates a session with a random lock ID, without contacting the server.
@@ -98,10 +97,14 @@ final class StopSession {
         return new StopSession(operator, running, "node may-stop", CHECK_MS, FAILOVER_MS);
     }
 
-    /** Applies {@code --ignore-unexplained} to all later requests. */
-    StopSession with(final UnexplainedOption unexplained) {
-        ignoresUnexplained = unexplained.isIgnored();
+    /** Applies the waivers to all later requests. */
+    StopSession with(final StopWaivers given) {
+        waivers = given;
         return this;
+    }
+
+    StopWaivers waivers() {
+        return waivers;
     }
 
     /** Returns the lock holder name for this user and machine, such as {@code ada@admin1: node roll}. */
@@ -212,10 +215,16 @@ final class StopSession {
      */
     StopResult send(final StopMode mode, final StopSet set) {
         final StopRequest request = new StopRequest(
-                owner, mode, durationMs, holder, set.domain(), set.domain() == 0 ? set.ids() : List.of());
+                owner,
+                mode,
+                durationMs,
+                holder,
+                set.domain(),
+                set.domain() == 0 ? set.ids() : List.of(),
+                waivers.allowsBlockedWrites());
         final StopResult result = call(state -> {
             requireLock(state);
-            return state.safety().checkStop(request, ignoresUnexplained);
+            return state.safety().checkStop(request, waivers.ignoresUnexplained());
         });
         final Outcome outcome = result.outcome();
         if (outcome.reason() == Reason.STOP_LOCK_HELD) {

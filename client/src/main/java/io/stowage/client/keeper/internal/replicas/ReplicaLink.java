@@ -26,6 +26,11 @@ public final class ReplicaLink {
         calls = new DaemonCalls(settings, manager);
     }
 
+    /** {@return how many replicas a write needs, or 0 for half of them} */
+    public int writeQuorum() {
+        return settings.writeQuorum;
+    }
+
     /** Creates the disks that the keeper is to call. */
     public TieredDisks newDisks() {
         return settings.disks.apply(new ReplicaDisks(this));
