@@ -486,7 +486,8 @@ class ClusterCommandsTest {
     void shouldExplainWhyNoChunkIsEligible() {
         raiseChunkTimeouts();
         for (int node = 1; node <= 3; node++) {
-            server.run("node", "maintenance", Integer.toString(node), "on").text();
+            server.run("node", "maintenance", Integer.toString(node), "on", "--force")
+                    .text();
         }
         assertThat(server.run("alloc").errorLine(ExitCode.FAILED))
                 .startsWith(
@@ -508,7 +509,7 @@ class ClusterCommandsTest {
     @Test
     void shouldDescribeMaintenanceAlikeInAllocAndExplain() {
         raiseChunkTimeouts();
-        server.run("node", "maintenance", "n3", "on").text();
+        server.run("node", "maintenance", "n3", "on", "--force").text();
 
         final String refused = server.run("alloc", "--replicas", "3").errorLine(ExitCode.FAILED);
 
@@ -528,7 +529,7 @@ class ClusterCommandsTest {
         raiseChunkTimeouts();
         server.run("alloc", "--replicas", "2", "--count", "4", "--segment-size", "220GiB", "--exclude", "3")
                 .text();
-        server.run("node", "maintenance", "n3", "on").text();
+        server.run("node", "maintenance", "n3", "on", "--force").text();
 
         final String usable = "1.7 of 1.9 TiB usable, 90.5 %";
         final String raw = "3 TiB raw, of which 1 TiB in maintenance, 103 GiB in reserve or stranded";

@@ -215,7 +215,7 @@ class NodeOperationsTest {
         assertThat(server.run("node", "may-stop", "n1", "n4").status()).isEqualTo(ExitCode.NOT_KNOWN);
         assertThat(server.run("node", "may-stop", "n1", "n4", "n5").status()).isEqualTo(ExitCode.NO);
 
-        server.run("node", "maintenance", "n4", "on").text();
+        server.run("node", "maintenance", "n4", "on", "--force").text();
         assertThat(server.run("node", "may-stop", "n1").out())
                 .containsIgnoringWhitespaces("n4:10204 (in maintenance)")
                 .doesNotContain("lost");

@@ -64,7 +64,7 @@ class SurvivalRuleCommandsTest {
     void shouldPredictTheFreeSpaceAndCountDataThatDoesNotMeetTheRule() {
         try (KeeperFleet fleet = new KeeperFleet(server, "r1", "r1", "r1", "r1", "r2")) {
             server.run("rebalance", "pause").text();
-            server.run("node", "maintenance", "n5", "on").text();
+            server.run("node", "maintenance", "n5", "on", "--force").text();
             allocate(fleet, 5, 3);
             server.run("node", "maintenance", "n5", "off").text();
             allocate(fleet, 2, 3);
