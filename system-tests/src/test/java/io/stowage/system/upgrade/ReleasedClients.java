@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.StandardCopyOption;
 import io.stowage.client.TlsFiles;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
@@ -20,8 +21,8 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * The last release's clients of a cluster from {@link MemberFleet#secure}: an agent, the command line, and a program
- * of daemons and extent managers that allocate and free space.
+ * The last release's clients of a cluster: an agent, the command line, and a program of daemons and extent managers
+ * that allocate and free space.
  */
 final class ReleasedClients implements AutoCloseable {
     private static final String SEED = "4711";
@@ -30,38 +31,40 @@ final class ReleasedClients implements AutoCloseable {
 
     private final MemberFleet members;
     private final Program released;
+    private final String channel;
+    private final Path scratch;
     private final FleetProcess fleet;
-    private final ServerProcess agent;
+    private ServerProcess agent;
 
-    /** Starts the agent and the program on a channel. The command line always uses TLS. */
+    /** Starts the agent and the program on a channel. The command line uses TLS if the cluster has it. */
     ReleasedClients(final MemberFleet members, final String channel, final Path scratch)
             throws IOException, GeneralSecurityException {
         this.members = members;
+        this.channel = channel;
+        this.scratch = scratch;
         released = FleetProcess.released(scratch.resolve("classes"));
         members.awaitCaughtUp();
         // The extent managers know only their own daemons, so the agent's chunk is in another pool.
         command("pool", "create", "spare");
         fleet = FleetProcess.start(
-                trustTheCluster(scratch.resolve("trusted.p12")),
+                hasTls() ? trustTheCluster(scratch.resolve("trusted.p12")) : List.of(),
                 released,
                 channel,
                 SEED,
                 members.directory(0).resolve("secrets").toString());
-        agent = ServerProcess.start(
-                released,
-                "agent",
-                "--dir=" + members.root().resolve("clients/agent"),
-                "--connect=" + channel,
-                "--timeout=60",
-                "--pool=spare",
-                "--data-ip=" + AGENT_NODE,
-                "--chunk-dir=" + scratch.resolve("disk"));
+        agent = startAgent();
         try {
             agent.await("agent of node");
         } catch (final AssertionError failure) {
             close();
             throw failure;
         }
+    }
+
+    void restartAgent() throws IOException {
+        agent.stop();
+        agent = startAgent();
+        agent.await("agent of node");
     }
 
     int featureLevel() {
@@ -93,6 +96,31 @@ final class ReleasedClients implements AutoCloseable {
         CloseHelper.closeAll(agent, fleet);
     }
 
+    private ServerProcess startAgent() throws IOException {
+        Path directory = members.root().resolve("clients/agent");
+        if (!hasTls()) {
+            directory = Files.createDirectories(scratch.resolve("agent"));
+            Files.copy(
+                    members.root().resolve("secrets.agent"),
+                    directory.resolve("secrets"),
+                    StandardCopyOption.REPLACE_EXISTING,
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        return ServerProcess.start(
+                released,
+                "agent",
+                "--dir=" + directory,
+                "--connect=" + channel,
+                "--timeout=60",
+                "--pool=spare",
+                "--data-ip=" + AGENT_NODE,
+                "--chunk-dir=" + scratch.resolve("disk"));
+    }
+
+    private boolean hasTls() {
+        return Files.exists(members.root().resolve("ca"));
+    }
+
     private long lastKeepAlive() {
         return Cli.parse(command("chunk", "list", "--pool=spare", "--json"))
                 .required(0)
@@ -101,8 +129,8 @@ final class ReleasedClients implements AutoCloseable {
     }
 
     private String command(final String... words) {
-        final Stream<String> options =
-                Stream.of("--timeout=60", "--dir=" + members.root().resolve("clients/operator"));
+        final Path directory = hasTls() ? members.root().resolve("clients/operator") : members.root();
+        final Stream<String> options = Stream.of("--timeout=60", "--dir=" + directory);
         return ServerProcess.run(
                 released, Stream.concat(Stream.of(words), options).toArray(String[]::new));
     }

@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.tools.Cli;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
@@ -17,12 +18,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades three members of the last release, with secrets and TLS, one at a time. That release's unchanged clients
+ * Upgrades three members of the last release, with and without TLS, one at a time. That release's unchanged clients
  * write throughout. They must keep working during the upgrade, and after the feature level has risen.
  */
 @Tag("long")
 @Timeout(1_200)
 class SecureRollingUpgradeIT {
+    private static final String[] PATIENCE = {"cluster.election-timeout=5s", "session.timeout=20s"};
+
     private final Versions versions = Versions.build();
 
     @TempDir
@@ -35,6 +38,19 @@ class SecureRollingUpgradeIT {
             assertThat(clients.featureLevel()).isEqualTo(ReleasedProgram.FEATURE_LEVEL);
 
             finishUpgrade(members, clients);
+        }
+    }
+
+    /** By default, the release has neither TLS nor encryption between members, and its clients declare nothing. */
+    @Test
+    void shouldKeepServingAClusterWithTheDefaultsOfTheRelease() throws IOException, GeneralSecurityException {
+        try (MemberFleet members = new MemberFleet(versions.released(), scratch.resolve("files"), PATIENCE);
+                ReleasedClients clients = new ReleasedClients(members, members.channel(), scratch)) {
+            raiseLevel(members, clients);
+
+            final String health = Cli.run("health", "--json", "--dir", members.root().toString()).out();
+            System.out.println(health);
+            finish(members, clients);
         }
     }
 
@@ -65,19 +81,26 @@ class SecureRollingUpgradeIT {
     }
 
     private MemberFleet start(final Program released) {
-        return MemberFleet.secure(
-                released, scratch.resolve("files"), "cluster.election-timeout=5s", "session.timeout=20s");
+        return MemberFleet.secure(released, scratch.resolve("files"), PATIENCE);
     }
 
-    private void finishUpgrade(final MemberFleet members, final ReleasedClients clients) {
+    private void finishUpgrade(final MemberFleet members, final ReleasedClients clients) throws IOException {
+        raiseLevel(members, clients);
+        finish(members, clients);
+    }
+
+    private void raiseLevel(final MemberFleet members, final ReleasedClients clients) throws IOException {
         rollTo(versions.current(), members, clients);
         assertThat(members.awaitFeatureLevel(true)).isEqualTo(FeatureLevel.NEWEST);
         clients.awaitProgress();
 
         // The clients must also be able to open new sessions at the new level.
         members.restart(members.awaitLeader(), versions.current());
+        clients.restartAgent();
         clients.awaitProgress();
+    }
 
+    private static void finish(final MemberFleet members, final ReleasedClients clients) {
         System.out.println(clients.finish());
         members.awaitConverged();
         members.stop();
