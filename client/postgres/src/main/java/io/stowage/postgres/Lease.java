@@ -23,6 +23,14 @@ final class Lease implements AutoCloseable {
     private static final int RENEWALS_PER_LEASE = 12;
     private static final int STARTUP_STALL_TIMEOUTS = 6;
 
+    private enum Phase {
+        /** No heartbeat has come yet. */
+        LOADING,
+        /** No heartbeat has been healthy yet. */
+        STARTING,
+        SERVING
+    }
+
     final CompletableFuture<OwnershipLostException> lost = new CompletableFuture<>();
 
     private final PostgresExtentTable.Context context;
@@ -35,7 +43,7 @@ final class Lease implements AutoCloseable {
     private long sequence;
     private volatile long committedSequence;
     private volatile long healthyUntilNs;
-    private volatile boolean hasHeartbeats;
+    private volatile Phase phase = Phase.LOADING;
     private volatile boolean isClosed;
 
     Lease(final PostgresExtentTable.Context context, final Session writer, final Outage outage) {
@@ -87,9 +95,14 @@ final class Lease implements AutoCloseable {
 
     void heartbeat(final boolean isHealthy) throws IOException {
         requireOwnership();
-        if (isHealthy || !hasHeartbeats) {
-            healthyUntilNs = System.nanoTime() + context.stallTimeoutNs * (isHealthy ? 1 : STARTUP_STALL_TIMEOUTS);
-            hasHeartbeats = true;
+        // A keeper that has lost the server still serves I/O, and a new one cannot start without the server.
+        // Such an owner therefore yields only if standbys have a condition that shows that they can do better.
+        if (isHealthy || (phase == Phase.SERVING && context.takeOverIf == null)) {
+            healthyUntilNs = System.nanoTime() + context.stallTimeoutNs;
+            phase = Phase.SERVING;
+        } else if (phase == Phase.LOADING) {
+            healthyUntilNs = System.nanoTime() + context.stallTimeoutNs * STARTUP_STALL_TIMEOUTS;
+            phase = Phase.STARTING;
         }
     }
 
@@ -123,7 +136,7 @@ final class Lease implements AutoCloseable {
         final long nowNs = System.nanoTime();
         final long healthyNs = Math.max(healthyUntilNs - nowNs, outage.excusedUntilNs(nowNs) - nowNs);
         final long durationNs =
-                hasHeartbeats ? Math.clamp(healthyNs, -context.leaseNs, context.leaseNs) : context.leaseNs;
+                phase == Phase.LOADING ? context.leaseNs : Math.clamp(healthyNs, -context.leaseNs, context.leaseNs);
         if (session.execute(
                         "UPDATE lease SET " + SET_EXPIRY + " WHERE token = ? AND (SELECT sequence FROM writer) >= ?",
                         durationNs,

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An extent table in PostgreSQL. One process owns it, and standbys wait in {@link #acquire}. After a takeover the database
@@ -89,7 +90,9 @@ public final class PostgresExtentTable extends SqlExtentTable {
         /** Whether the data source has given a connection, which shows that its settings were right. */
         volatile boolean hasConnected;
 
-        BooleanSupplier takeOverIf = () -> true;
+        @Nullable
+        BooleanSupplier takeOverIf;
+
         Consumer<String> statusListener = status -> LOGGER.log(System.Logger.Level.INFO, status);
 
         /** Uses a plain or pooled data source. A table holds two of its connections until it is closed. */
@@ -130,7 +133,10 @@ public final class PostgresExtentTable extends SqlExtentTable {
             return this;
         }
 
-        /** Sets what {@code acquire} checks before it takes the table, such as that it can reach Stowage. */
+        /**
+         * Sets what {@code acquire} checks before it takes the table, such as that it can reach Stowage. With a condition,
+         * an owner whose heartbeats are unhealthy yields to a standby. Without one, it keeps the table until they stop.
+         */
         public Context takeOverIf(final BooleanSupplier condition) {
             takeOverIf = Objects.requireNonNull(condition);
             return this;

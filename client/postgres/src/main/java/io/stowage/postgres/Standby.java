@@ -79,7 +79,7 @@ final class Standby {
             watchedSinceMs = lease.nowMs;
         }
         if (lease.isFree) {
-            final boolean isFit = !waitsForever || context.takeOverIf.getAsBoolean();
+            final boolean isFit = !waitsForever || isFit();
             if (!isFit) {
                 report("standby: the table has no owner, but the condition for a takeover does not hold");
             }
@@ -98,7 +98,11 @@ final class Standby {
             return false;
         }
         report("standby: the lease of " + lease.owner + " has expired");
-        return !waitsForever || context.takeOverIf.getAsBoolean();
+        return !waitsForever || isFit();
+    }
+
+    private boolean isFit() {
+        return context.takeOverIf == null || context.takeOverIf.getAsBoolean();
     }
 
     private Observation observe(final boolean isFirst) throws SQLException {

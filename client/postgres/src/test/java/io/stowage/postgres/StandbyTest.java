@@ -114,9 +114,32 @@ class StandbyTest extends PostgresFixture {
     }
 
     @Test
+    void shouldKeepAnOwnerWithoutAServerUntilItsHeartbeatsStop() throws Exception {
+        try (var first = open(direct().stallTimeoutNs(SECOND_NS))) {
+            first.heartbeat(true);
+            final String lapse = server.sql("SELECT clock_timestamp() + interval '2 s'");
+            await(() -> {
+                first.heartbeat(false);
+                return exists("SELECT 1 WHERE clock_timestamp() > '" + lapse + "'");
+            });
+            await(() -> {
+                first.heartbeat(false);
+                assertThat(exists("SELECT 1 WHERE clock_timestamp() > '" + lapse + "'::timestamptz + interval '60 s'"))
+                        .as("the lease was not renewed")
+                        .isFalse();
+                return exists("SELECT 1 FROM lease WHERE expires > clock_timestamp()");
+            });
+
+            acquire(direct().name("second")).close();
+
+            assertThat(first.ownershipLost().toCompletableFuture().get()).hasMessageContaining("taken over by second");
+        }
+    }
+
+    @Test
     void shouldReplaceAnUnhealthyOwnerOnceTheStandbyIsFit() throws Exception {
         final AtomicInteger checks = new AtomicInteger();
-        try (var first = open(direct().stallTimeoutNs(SECOND_NS))) {
+        try (var first = open(direct().stallTimeoutNs(SECOND_NS).takeOverIf(() -> true))) {
             first.heartbeat(true);
             final Future<PostgresExtentTable> standby =
                     background(() -> acquire(direct().takeOverIf(() -> checks.incrementAndGet() > 2)));

@@ -2,7 +2,6 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.StandardCopyOption;
 import io.stowage.client.TlsFiles;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stowage.tools.Cli;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ReleasedProgram;
+import io.stowage.tools.Cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -48,7 +48,9 @@ class SecureRollingUpgradeIT {
                 ReleasedClients clients = new ReleasedClients(members, members.channel(), scratch)) {
             raiseLevel(members, clients);
 
-            final String health = Cli.run("health", "--json", "--dir", members.root().toString()).out();
+            final String health = Cli.run(
+                            "health", "--json", "--dir", members.root().toString())
+                    .out();
             System.out.println(health);
             finish(members, clients);
         }
