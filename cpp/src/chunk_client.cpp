@@ -31,9 +31,6 @@ ChunkClient::Context checked(ChunkClient::Context context) {
     }
     if (!context.directory.empty()) {
         context.identity = ChunkIdentity::read(context.directory);
-        if (!context.identity && !context.emptyDisk) {
-            context.emptyDisk = ChunkIdentity::holdsNoData(context.directory);
-        }
     }
     return context;
 }

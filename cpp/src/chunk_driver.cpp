@@ -50,7 +50,11 @@ ChunkDriver::ChunkDriver(ChunkClient::Context context)
     : context_(std::move(context)),
       stored_(context_.identity.value_or(ChunkIdentity{})),
       session_(newChunkSession(context_, identity_, *this)),
-      protocol_(context_, identity_, *session_) {}
+      protocol_(context_, identity_, *session_) {
+    if (!context_.directory.empty() && !context_.identity && !context_.emptyDisk && ChunkIdentity::holdsNoData(context_.directory)) {
+        protocol_.maybeEmptyDisk();
+    }
+}
 
 int ChunkDriver::poll(std::int64_t nowNs) {
     nowNs_ = nowNs;

@@ -71,13 +71,15 @@ Encoded encodeRegisterNode(char *buffer, Identity &identity, const Registration 
     return {lengthOf(message), correlationId};
 }
 
-Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration &registration, bool keepsId, bool isDiskEmpty) {
+Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration &registration, const DiskStatement &disk) {
     auto message = blank<codecs::RegisterChunk>(buffer);
     message.capabilities(registration.capabilities)
         .rawCapacityBytes(registration.rawCapacityBytes)
         .port(registration.port)
-        .keepsId(keepsId ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE)
-        .emptyDisk(isDiskEmpty ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE)
+        .keepsId(disk.keepsId ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE)
+        .storedId(disk.storedId)
+        .emptyDisk(disk.emptiness == Emptiness::NotEmpty ? codecs::BooleanType::FALSE : codecs::BooleanType::TRUE)
+        .maybeEmpty(disk.emptiness == Emptiness::MaybeEmpty ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE)
         .putPool(registration.pool);
     putIp(message.ip(), registration.ip);
     const std::int64_t correlationId = identity.writeTo(message.header());

@@ -25,7 +25,14 @@ constexpr int kRenumberingTries = 60;
 
 bool isFinal(ResultCode::Value result, Reason::Value reason) {
     return result == ResultCode::FENCED || result == ResultCode::WRONG_CLUSTER || result == ResultCode::NOT_AUTHORISED ||
-           reason == Reason::CHUNK_REMOVED;
+           reason == Reason::CHUNK_REMOVED || reason == Reason::NO_STORED_ID;
+}
+
+codecs::Safeguard::Value storedIdOf(const ChunkClient::Context &context) {
+    if (!context.directory.empty() || context.identity || context.emptyDisk.has_value()) {
+        return codecs::Safeguard::PRESENT;
+    }
+    return context.withoutStoredId ? codecs::Safeguard::WAIVED : codecs::Safeguard::MISSING;
 }
 
 /// Differs by address, so that clones that are told the same incarnation do not all take the same next one.
@@ -46,7 +53,8 @@ ChunkProtocol::ChunkProtocol(const ChunkClient::Context &context, Identity &iden
       keepsId_(context.identity || !context.directory.empty()),
       isToRegister_(keepsId_),
       insistsOnId_(context.identity &&
-                   (context.identity->port != context.registration.port || context.identity->ip != context.registration.ip)) {
+                   (context.identity->port != context.registration.port || context.identity->ip != context.registration.ip)),
+      emptiness_(context.emptyDisk.value_or(false) ? Emptiness::Empty : Emptiness::NotEmpty) {
     // The daemons of a machine often share an incarnation, and the server distinguishes a disk from its clone by that.
     identity.incarnation = context.incarnation + (keepsId_ ? context.registration.port & 0xFF : 0);
     identity.sender = context.identity ? context.identity->chunk : context.chunk;
@@ -108,8 +116,8 @@ int ChunkProtocol::registerChunk() {
     if (nowNs_ - dueNs_ < 0) {
         return 0;
     }
-    const bool isDiskEmpty = identity_.sender == 0 && context_.emptyDisk.value_or(false);
-    const Encoded frame = encodeRegisterChunk(transport_.frame(), identity_, context_.registration, keepsId_, isDiskEmpty);
+    const DiskStatement disk{keepsId_, storedIdOf(context_), identity_.sender == 0 ? emptiness_ : Emptiness::NotEmpty};
+    const Encoded frame = encodeRegisterChunk(transport_.frame(), identity_, context_.registration, disk);
     return send(frame.length, frame.correlationId, ChunkState::AwaitChunk);
 }
 
@@ -282,6 +290,13 @@ void ChunkProtocol::onReply(Reply reply) {
         const std::string &ip = context_.registration.ip;
         text += ": the certificate is not for node " + ip + ", or this disk belongs to another node; run 'stowage client issue " +
                 "NAME --role agent --node " + ip + "', and add the old address to --node if the disk has moved";
+    } else if (reason == Reason::NO_STORED_ID) {
+        text += ": the chunk's id is not stored on its disk, so an empty disk could pass for it; set directory, or withoutStoredId";
+    } else if (reason == Reason::DISK_MAYBE_EMPTY) {
+        const std::string chunk = std::to_string(reply.found());
+        text += ": the disk has no id, but chunk " + chunk + " at its address has segments; check the mount. " +
+                (reply.expected() == 0 ? "Then set emptyDisk: false if this disk has those segments, true if it is new"
+                                       : "If the disk was replaced, run 'stowage chunk declare-lost " + chunk + "'");
     }
     const Refusal refusal{result, reason, reply.expected(), reply.found(), text};
     if (isFinal(result, reason)) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "boot_id.hpp"
+#include "chunk_frames.hpp"
 #include "frame.hpp"
 
 #include <stowage/chunk_client.hpp>
@@ -27,6 +28,9 @@ public:
 
     /// Sets the identity from the context.
     ChunkProtocol(const ChunkClient::Context &context, Identity &identity, Transport &transport);
+
+    /// Declares that the disk only looks empty. Call it before the first registration.
+    void maybeEmptyDisk() { emptiness_ = Emptiness::MaybeEmpty; }
 
     void onConnected();
     void onDisconnected();
@@ -82,6 +86,7 @@ private:
     const bool keepsId_;  ///< Its id is stored with its data.
     bool isToRegister_;   ///< Even if it has an id, because the disk may have moved.
     bool insistsOnId_;    ///< Its address has changed, and a server that knows chunks only by address must not give it another id.
+    Emptiness emptiness_;
     bool isJustRegistered_ = false;
     bool isAccepted_ = false;  ///< A keepalive of this incarnation was acknowledged.
     int renumberingTries_ = 0;

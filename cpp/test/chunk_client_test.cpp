@@ -463,6 +463,27 @@ TEST(ChunkClient, StatesThatItsDiskIsEmptyOnlyIfItHasNeitherAnIdentityNorData) {
     EXPECT_FALSE(statesEmpty(std::nullopt));
 }
 
+TEST(ChunkClient, StatesThatAnEmptyDirectoryIsOnlyPossiblyAnEmptyDisk) {
+    for (const bool isStated : {false, true}) {
+        const ScratchDirectory disk;
+        Pair pair;
+        pair.context.directory = disk.path;
+        pair.context.emptyDisk = isStated ? std::optional(true) : std::nullopt;
+        pair.run(1s);
+        EXPECT_EQ(pair.server.isDiskMaybeEmpty, !isStated);
+        EXPECT_EQ(pair.server.storedId, stowage::codecs::Safeguard::PRESENT);
+    }
+}
+
+TEST(ChunkClient, StatesThatItStoresNoIdUnlessThatIsWaived) {
+    for (const bool isWaived : {false, true}) {
+        Pair pair;
+        pair.context.withoutStoredId = isWaived;
+        pair.run(1s);
+        EXPECT_EQ(pair.server.storedId, isWaived ? stowage::codecs::Safeguard::WAIVED : stowage::codecs::Safeguard::MISSING);
+    }
+}
+
 TEST(ChunkClient, RunsRequestsOnlyOnItsOwnDisk) {
     const ScratchDirectory disk;
     Pair pair;

@@ -45,6 +45,7 @@ ChunkClient::Context contextOf(Line &given) {
         context.identity = ChunkIdentity{formatUuid({1, 2}), chunk, ipOf(given.next()), given.as<std::uint16_t>()};
     }
     context.measure = measure;
+    context.withoutStoredId = true;
     context.onPeers = onPeers;
     context.onRegistered = [](std::uint32_t chunk, std::uint32_t ofNode) { callBack("registered", chunk, ofNode); };
     context.onAck = [](const Ack &ack) { callBack("ack", ack.fence, ack.health, ack.adminState, ack.isolation); };

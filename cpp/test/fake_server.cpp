@@ -156,6 +156,8 @@ void FakeServer::onFrame(std::int64_t sessionId, Session &session, std::size_t l
         sendSealed(sessionId, session, kHeader + message.encodedLength());
     } else if (templateId == RegisterChunk::sbeTemplateId()) {
         isDiskEmpty = decode<RegisterChunk>(frame, frameLength).emptyDisk() == BooleanType::TRUE;
+        isDiskMaybeEmpty = decode<RegisterChunk>(frame, frameLength).maybeEmpty() == BooleanType::TRUE;
+        storedId = decode<RegisterChunk>(frame, frameLength).storedId();
         RegisterChunkReply message;
         message.wrapAndApplyHeader(reply, 0, capacity).expected(0).found(0).enabledCapabilities(5).chunk(kChunk).node(3);
         message.header()

@@ -2,6 +2,7 @@
 
 #include "../src/datagram_seal.hpp"
 
+#include <stowage_codecs/Safeguard.h>
 #include <stowage_codecs/KeepAlive.h>
 #include <stowage_codecs/ResultCode.h>
 
@@ -53,6 +54,8 @@ public:
     std::uint64_t capacityBytes = 0;
     std::size_t peerCount = 0;
     bool isDiskEmpty = false;
+    bool isDiskMaybeEmpty = false;
+    codecs::Safeguard::Value storedId = codecs::Safeguard::NOT_STATED;
     std::string diskName;
     std::vector<std::uint32_t> diskFigures;  ///< In the order of the schema.
 

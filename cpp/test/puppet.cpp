@@ -77,6 +77,7 @@ void onReposition(const Reposition &reposition, const Copy &copy) {
 
 ExtentProtocol::Context contextOf(Arguments &given) {
     ExtentProtocol::Context context;
+    context.withoutTableIdentity = true;
     context.id = given.as<std::uint32_t>();
     context.incarnation = given.next();
     context.maxRowsPerMessage = given.as<std::size_t>();

@@ -14,6 +14,26 @@ TEST(TableProof, SendsNothingUnlessItIsEnabled) {
     EXPECT_THROW(manager.epoch(), std::logic_error);
 }
 
+TEST(TableProof, StatesItsSafeguardsAndStopsIfTheServerMissesOne) {
+    Manager plain;
+    plain.run();
+    EXPECT_EQ(plain.last<ConnectEm>().tableIdentity(), codecs::Safeguard::MISSING);
+    EXPECT_EQ(plain.last<ConnectEm>().fencing(), codecs::Safeguard::MISSING);
+    plain.answer<ConnectEm>(ResultCode::MALFORMED, Reason::NO_TABLE_IDENTITY);
+    EXPECT_TRUE(plain.isStopped());
+
+    for (const bool usesFencing : {false, true}) {
+        Manager manager;
+        manager.prove(kTable);
+        DiskChecks checks{[](const ChunkInfo &, std::int64_t) {}};
+        checks.usesFencing = usesFencing;
+        manager.checkDisks(checks);
+        manager.run();
+        EXPECT_EQ(manager.last<ConnectEm>().tableIdentity(), codecs::Safeguard::PRESENT);
+        EXPECT_EQ(manager.last<ConnectEm>().fencing(), usesFencing ? codecs::Safeguard::PRESENT : codecs::Safeguard::MISSING);
+    }
+}
+
 TEST(TableProof, RejectsADamagedIdentity) { EXPECT_THROW(Manager().prove({7, 0, version(1)}), std::invalid_argument); }
 
 TEST(TableProof, SavesAVersionBeforeItIsSent) {

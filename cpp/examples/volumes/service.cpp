@@ -19,6 +19,7 @@ Service::Service(const Context &context, const Path &tableFile, const Path &disk
     client_.proveTable(table_.identity, [this](const stowage::TableIdentity &identity) { return saveIdentity(identity); });
 
     stowage::DiskChecks checks;
+    checks.usesFencing = true;
     checks.interval = std::chrono::seconds(10);  // These disks are small.
     checks.start = [this](const stowage::ChunkInfo &chunk, std::int64_t epoch) {
         for (const std::uint64_t id : comparison_.check(chunk.status.chunk, epoch)) {

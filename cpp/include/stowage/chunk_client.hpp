@@ -194,10 +194,15 @@ public:
         /// connection. Its certificate or secrets file replaces `secret`. Not set: the client uses datagrams.
         std::shared_ptr<ChunkConnector> connector = nullptr;
 
-        /// Whether a disk without an identity is empty. From feature level 8 on, an empty disk never becomes a chunk that has
-        /// segments or reservations. By default, whether there is a `directory` that holds no data. Set it if the segments are not
-        /// files in that directory.
+        /// Whether a disk without an identity is empty. An empty disk becomes a new chunk, and a chunk with segments at its address
+        /// is LOST at once. Without a `directory`, setting it also states that the daemon stores the `identity` itself.
+        /// By default, a `directory` that holds no data is only possibly empty, because its mount may have failed, or its segments
+        /// may be elsewhere. It is refused while it may be the disk of the chunk at its address.
         std::optional<bool> emptyDisk = std::nullopt;
+
+        /// Declares that the daemon deliberately does not store its chunk's id, so that an empty replacement disk passes for the
+        /// old one. Otherwise a new daemon needs `directory`, `identity` or `emptyDisk`.
+        bool withoutStoredId = false;
     };
 
     /// Throws std::invalid_argument where the context cannot be right, std::runtime_error where the directory or its identity

@@ -18,6 +18,9 @@ struct DiskChecks {
     std::chrono::nanoseconds interval = std::chrono::minutes(10);     ///< Between two checks of a disk.
     std::chrono::nanoseconds retryDelay = std::chrono::seconds(5);    ///< After a failed check.
     std::chrono::nanoseconds startupWait = std::chrono::seconds(10);  ///< The longest wait for the first checks.
+
+    /// States that `start` passes the epoch to the daemon, and that every request to a daemon carries a fencingToken().
+    bool usesFencing = false;
 };
 
 /// What the check of one disk has found.

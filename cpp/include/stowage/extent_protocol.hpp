@@ -126,6 +126,12 @@ public:
         /// The capabilities that every chunk has, and that may be used, have changed. If any are enabled, the first call comes
         /// before onReady. onCapabilities does the same for those of the extent managers.
         std::function<void(std::uint64_t enabled)> onChunkCapabilities;
+
+        // The server refuses a new extent manager unless it calls proveTable() and sets DiskChecks::usesFencing, or sets one of these.
+        /// The disks deliberately do not use fencing. A replaced process can then overwrite newer data.
+        bool withoutFencing = false;
+        /// The table deliberately has no identity, so an old, empty or foreign one is accepted. It implies withoutFencing.
+        bool withoutTableIdentity = false;
     };
 
     ExtentProtocol(const ExtentProtocol &) = delete;

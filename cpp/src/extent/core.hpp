@@ -104,6 +104,7 @@ struct ExtentProtocol::Core {
     TableProof proof{settings, outbox};
     Fencing fencing;
     std::optional<DiskChecker> disks;  ///< Set by checkDisks().
+    bool usesFencing = false;          ///< Set by checkDisks().
     FindingsPublisher findingsPublisher{settings, outbox};
 
     std::map<std::int64_t, Request> inFlight;       ///< By correlation id, so the oldest is the first.

@@ -2,6 +2,16 @@
 #include "core.hpp"
 
 namespace stowage {
+namespace {
+
+codecs::Safeguard::Value safeguard(bool isWaived, bool isPresent) {
+    if (isWaived) {
+        return codecs::Safeguard::WAIVED;
+    }
+    return isPresent ? codecs::Safeguard::PRESENT : codecs::Safeguard::MISSING;
+}
+
+}  // namespace
 
 ExtentProtocol::Core::Core(Context context)
     : settings(std::move(context)), queue(settings, [this](const std::vector<const Reposition *> &items) {
@@ -84,7 +94,9 @@ int ExtentProtocol::Core::pollConnect() {
     if (state == State::Connect && !proof.prepareConnect(now)) {
         return 0;
     }
-    const Offer offer = state == State::Connect ? outbox.connect(settings.capabilities, proof.claim(), wasConnected)
+    const Safeguards safeguards{safeguard(settings.withoutTableIdentity, proof.isEnabled()),
+                                safeguard(settings.withoutTableIdentity || settings.withoutFencing, usesFencing)};
+    const Offer offer = state == State::Connect ? outbox.connect(settings.capabilities, proof.claim(), safeguards, wasConnected)
                                                 : outbox.queryReservations();
     if (!offer) {
         return 0;

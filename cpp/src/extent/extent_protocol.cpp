@@ -95,6 +95,7 @@ void ExtentProtocol::checkDisks(DiskChecks checks) {
     if (core_->wasPolled || core_->disks) {
         throw std::logic_error("call checkDisks once, before the first poll");
     }
+    core_->usesFencing = checks.usesFencing;
     core_->disks.emplace(std::move(checks), core_->listing);
 }
 

@@ -7,6 +7,8 @@
 #include "table/findings_report.hpp"
 #include "table/table_claim.hpp"
 
+#include <stowage_codecs/Safeguard.h>
+
 namespace stowage {
 
 /// What has happened to segments of the report in force.
@@ -57,6 +59,12 @@ struct Beat {
     std::uint32_t copyLimit = 0;  ///< 0: only the server limits the copies.
 };
 
+/// What an extent manager states about its protections when it connects.
+struct Safeguards {
+    codecs::Safeguard::Value tableIdentity;
+    codecs::Safeguard::Value fencing;
+};
+
 /// Encodes an extent manager's commands, each under the next correlation id, and offers them to the session.
 class Outbox {
 public:
@@ -72,7 +80,7 @@ public:
     /// The same of chunk ids.
     [[nodiscard]] std::size_t maxChunks() const { return roomFor(sizeof(std::uint32_t)); }
 
-    Offer connect(std::uint64_t capabilities, const TableClaim &table, bool reconnects);
+    Offer connect(std::uint64_t capabilities, const TableClaim &table, const Safeguards &safeguards, bool reconnects);
     Offer checkTable(codecs::TableCheck::Value mode, const TableClaim &table);
     Offer reportFindings(const FindingsReport &report, std::uint32_t fromChunk, std::uint32_t toChunk);
     Offer queryReservations();

@@ -46,6 +46,11 @@ std::string explanationOf(const Verdict &verdict, std::uint32_t em) {
                    "; run only one process with this id";
         case Reason::OUT_OF_SCOPE:
             return "the certificate is not for extent manager " + std::to_string(em) + "; correct the id, or issue one with that --em";
+        case Reason::NO_TABLE_IDENTITY:
+            return "the extent table has no identity, so an old or empty one would go unnoticed; call proveTable, or set withoutTableIdentity";
+        case Reason::NO_FENCING:
+            return "the disks are not fenced, so a replaced extent manager could overwrite newer data; fence them and set"
+                   " DiskChecks::usesFencing, or set withoutFencing";
         case Reason::UNKNOWN_CHUNK_IN_ROW:
             return "the table has segments on chunk " + std::to_string(verdict.found) +
                    ", which the server does not know; check that this is the right table and cluster";

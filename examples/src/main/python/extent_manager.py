@@ -237,7 +237,8 @@ class ExtentManager:
                 )
 
     def connect(self) -> Json:
-        reply = self.post("connectEm", **self.table.claim(self.list_replicas()))
+        # The lock on the data directory shuts out a replaced process. Storage daemons need real fencing: then send PRESENT.
+        reply = self.post("connectEm", fencing="WAIVED", **self.table.claim(self.list_replicas()))
         self.version = max(self.version, reply["lastVersion"])
         self.server_checks_tables = reply["checksTables"]
         return reply

@@ -11,7 +11,8 @@ const stowage = createClient<paths>({
 const em = 9;
 const thick = { tier: "CAPACITY", provision: "THICK" } as const;
 
-const connected = await stowage.POST("/v1/connectEm", { body: { em } });
+// This client stores no data. A real extent manager presents its table here, and fences its disks.
+const connected = await stowage.POST("/v1/connectEm", { body: { em, tableIdentity: "WAIVED" } });
 if (connected.error) throw new Error(connected.error.message);
 const version = connected.data.lastVersion + 1;
 

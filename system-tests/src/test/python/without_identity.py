@@ -5,7 +5,10 @@ import extent_manager
 
 class WithoutIdentity(extent_manager.ExtentManager):
     def post(self, command, **fields):
-        reply = super().post(command, **{name: value for name, value in fields.items() if not name.startswith("table")})
+        kept = {name: value for name, value in fields.items() if not name.startswith("table")}
+        if command == "connectEm":
+            kept["tableIdentity"] = "WAIVED"
+        reply = super().post(command, **kept)
         return reply | {"checksTables": False}
 
     def check_table(self):

@@ -18,6 +18,7 @@ import io.stowage.client.internal.session.SessionLink;
 import io.stowage.client.internal.settings.Deadline;
 import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.Safeguard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -56,8 +57,11 @@ public final class ChunkClient implements Agent, AutoCloseable {
         identityFile = context.directory == null ? null : new IdentityFile(context.directory, storedIdentity);
         protocol = ChunkProtocol.create(context.settings, registration, link.identity(), context.probe, listener);
         protocol.bootId(context.bootId);
-        if (storedIdentity == null && context.isDiskEmpty()) {
+        protocol.storedId(context.storedId());
+        if (storedIdentity == null && Boolean.TRUE.equals(context.emptyDisk)) {
             protocol.emptyDisk();
+        } else if (storedIdentity == null && context.looksEmpty()) {
+            protocol.maybeEmptyDisk();
         }
         if (storedIdentity != null || identityFile != null) {
             protocol.register();
@@ -354,6 +358,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         private @Nullable Path directory;
         private @Nullable ChunkIdentity identity;
         private @Nullable Boolean emptyDisk;
+        private boolean waivesStoredId;
         private @Nullable ChunkProbe probe;
         private ChunkListener listener = new ChunkListener() {};
         private long bootId = BootId.ofKernel();
@@ -412,7 +417,8 @@ public final class ChunkClient implements Agent, AutoCloseable {
          * {@link ChunkIdentity#FILE}, and sends them at the next start. The chunk then keeps its id even at a new
          * address, and no other cluster mistakes the disk for an empty one.
          *
-         * @param dataDirectory an existing directory. If none is set, the identity is not stored.
+         * @param dataDirectory an existing directory. A new daemon without one is refused, unless it
+         *     {@linkplain #emptyDisk stores the identity itself} or {@linkplain #withoutStoredId waives that}.
          * @return this context.
          */
         public Context directory(final Path dataDirectory) {
@@ -433,15 +439,30 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         /**
-         * States whether a disk without an identity is empty. From feature level 8 on, an empty disk never becomes a
-         * chunk that has segments or reservations. Set it if the segments are not files in the {@link #directory}.
+         * States whether a disk without an identity is empty. An empty disk becomes a new chunk, and a chunk with
+         * segments at its address is LOST at once. Without a {@link #directory}, this call also states that the
+         * application stores the {@link #identity} itself.
          *
-         * @param isEmpty by default, whether there is a directory that {@linkplain ChunkIdentity#holdsNoData holds no
-         *     data}.
+         * <p>By default, a directory that {@linkplain ChunkIdentity#holdsNoData holds no data} is only possibly empty,
+         * because its mount may have failed, or its segments may be elsewhere. It is refused while it may be the disk of
+         * the chunk at its address.
+         *
+         * @param isEmpty true only if the right disk is mounted, and has no segments.
          * @return this context.
          */
         public Context emptyDisk(final boolean isEmpty) {
             emptyDisk = isEmpty;
+            return this;
+        }
+
+        /**
+         * Declares that the daemon deliberately does not store its chunk's id. The chunk is then identified only by its
+         * address, so an empty replacement disk passes for the old one.
+         *
+         * @return this context.
+         */
+        public Context withoutStoredId() {
+            waivesStoredId = true;
             return this;
         }
 
@@ -468,8 +489,15 @@ public final class ChunkClient implements Agent, AutoCloseable {
             return this;
         }
 
-        private boolean isDiskEmpty() {
-            return emptyDisk != null ? emptyDisk : directory != null && ChunkIdentity.holdsNoData(directory);
+        private boolean looksEmpty() {
+            return emptyDisk == null && directory != null && ChunkIdentity.holdsNoData(directory);
+        }
+
+        private Safeguard storedId() {
+            if (directory != null || identity != null || emptyDisk != null) {
+                return Safeguard.PRESENT;
+            }
+            return waivesStoredId ? Safeguard.WAIVED : Safeguard.MISSING;
         }
 
         private @Nullable ChunkIdentity readIdentity() {

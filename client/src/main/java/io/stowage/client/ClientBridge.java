@@ -4,6 +4,7 @@ import io.stowage.client.internal.access.ClientAccess;
 import io.stowage.client.internal.bridge.Bridges;
 import io.stowage.client.internal.session.OpenSession;
 import io.stowage.client.internal.session.SessionResources;
+import io.stowage.client.space.internal.Safeguards;
 
 /** The bridge into this package. {@link ClientAccess} loads it by name. */
 final class ClientBridge implements ClientAccess {
@@ -26,5 +27,10 @@ final class ClientBridge implements ClientAccess {
     @Override
     public void storesIdentity(final ChunkClient client, final boolean isStored) {
         client.storesIdentity(isStored);
+    }
+
+    @Override
+    public void safeguards(final ExtentManagerClient.Context context, final Safeguards stated) {
+        context.safeguards(stated);
     }
 }

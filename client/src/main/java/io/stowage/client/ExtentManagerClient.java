@@ -14,6 +14,7 @@ import io.stowage.client.space.Reposition;
 import io.stowage.client.space.RepositionQueue;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.Safeguards;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.Purpose;
 import io.stowage.codecs.Role;
@@ -54,6 +55,7 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         link = new SessionLink(session.resources(), session.settings().newIdentity(), new LinkListener(), deadline);
         listener = context.listener();
         protocol = ManagerProtocol.create(context.settings, context.ledger(), link.identity(), listener);
+        protocol.safeguards(context.safeguards);
     }
 
     /**
@@ -455,8 +457,9 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         private int expectedRows = 4096;
         private @Nullable ExtentLedger ledger;
         private @Nullable ExtentListener listener;
+        private Safeguards safeguards = Safeguards.MISSING;
 
-        /** Creates a context with default settings. A listener must be set before use. */
+        /** Creates a context with default settings. A listener must be set before use; also see {@link #withoutTableIdentity}. */
         public Context() {}
 
         /**
@@ -513,6 +516,23 @@ public final class ExtentManagerClient implements Agent, AutoCloseable {
         public Context listener(final ExtentListener value) {
             listener = value;
             return this;
+        }
+
+        /**
+         * Declares that the extent manager deliberately has no table identity and no fencing. This client provides
+         * neither, so the server refuses a new extent manager without this call. An old or empty table can then make
+         * disks with data look empty, and a replaced process can overwrite newer data.
+         * {@link io.stowage.client.keeper.ExtentKeeper} has both protections.
+         *
+         * @return this context.
+         */
+        public Context withoutTableIdentity() {
+            safeguards = Safeguards.WAIVED;
+            return this;
+        }
+
+        void safeguards(final Safeguards stated) {
+            safeguards = stated;
         }
 
         private ExtentLedger ledger() {

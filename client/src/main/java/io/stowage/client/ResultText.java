@@ -272,6 +272,20 @@ public final class ResultText {
                                 + "; remove the latter, then return to the old address or raise the feature level to 3"
                         : "chunk " + found
                                 + " is active at another address: its disk was copied, or has just moved; run only one of them";
+            case NO_TABLE_IDENTITY ->
+                "the extent table has no identity, so an old or empty one would go unnoticed; give it one, or declare"
+                        + " withoutTableIdentity (HTTPS: \"tableIdentity\":\"WAIVED\"). See docs/coding/interfaces.md";
+            case NO_FENCING ->
+                "the disks are not fenced, so a replaced extent manager could overwrite newer data; add fencing, or"
+                        + " declare withoutFencing (HTTPS: \"fencing\":\"WAIVED\"). See docs/coding/interfaces.md";
+            case NO_STORED_ID ->
+                "the chunk's id is not stored on its disk, so an empty disk could pass for it; set directory (HTTPS:"
+                        + " keepsId and incarnation), or declare withoutStoredId (HTTPS: \"storedId\":\"WAIVED\")";
+            case DISK_MAYBE_EMPTY ->
+                "the disk has no id, but chunk " + found + " at its address has segments; check the mount. "
+                        + (expected == 0
+                                ? "Then set emptyDisk: false if this disk has those segments, true if it is new"
+                                : "If the disk was replaced, run 'stowage chunk declare-lost " + found + "'");
             case SOURCES_SILENT ->
                 "source chunks: " + expected + " needed, " + found + " alive; bring the unresponsive chunks back";
             case SOURCES_LOST ->

@@ -158,6 +158,12 @@
       <validValue name="EMPTY" description="It has no identity and no extents, and no listed disk has segments of the extent manager">3</validValue>
       <validValue name="EMPTY_WITH_SEGMENTS" description="It has no identity and no extents, but a disk has segments of the extent manager">4</validValue>
     </enum>
+    <enum name="Safeguard" encodingType="uint8" sinceVersion="9" description="Whether a client has a protection against operators' mistakes">
+      <validValue name="NOT_STATED" description="Not checked, as for a client of 0.8 or an operator's tool. Over HTTPS, it means MISSING">0</validValue>
+      <validValue name="PRESENT" description="The client has it">1</validValue>
+      <validValue name="WAIVED" description="The client deliberately does without it">2</validValue>
+      <validValue name="MISSING" description="The client lacks it. From feature level 9 on, a new client is refused, and a registered one causes a finding">3</validValue>
+    </enum>
     <enum name="DiskFault" encodingType="uint8" sinceVersion="6" description="Why a daemon cannot use or check a chunk's directory">
       <validValue name="NONE" description="No fault">0</validValue>
       <validValue name="READ_ONLY" description="The file system or the directory is read-only">1</validValue>
@@ -259,6 +265,8 @@
       <validValue name="TABLE_SUSPECT" sinceVersion="6" description="The disks contradict an extent manager's table; found: for how many extents, expected: a chunk">44</validValue>
       <validValue name="TABLE_INCOMPLETE" sinceVersion="7" description="After a restart, an extent manager reported fewer segments than were counted for it; found: how many are missing, expected: on how many chunks">45</validValue>
       <validValue name="BLOCKS_DAMAGED" sinceVersion="9" description="Within the last day, an extent manager has found damaged blocks; found: in how many replicas, expected: the chunk with the most">46</validValue>
+      <validValue name="SAFEGUARD_MISSING" sinceVersion="9" description="A registered extent manager or chunk lacks the safeguard that the reason names. Found: how many extent managers, or how many chunks, lack one; only the first few are listed">47</validValue>
+      <validValue name="DISK_MAYBE_EMPTY" sinceVersion="9" description="A possibly empty disk is refused at this chunk's address. Expected and found: as for the reason of that name">48</validValue>
       <validValue name="STORAGE_DAMAGED" sinceVersion="6" description="A member has found damage in its log, snapshots or their indexes. Subject: the member id">80</validValue>
     </enum>
     <enum name="ApplicationCall" encodingType="uint8" sinceVersion="5" description="A call from an extent manager to its table, its storage daemons or a listener">
@@ -476,6 +484,10 @@
       <validValue name="UNEXPLAINED_SEGMENTS" sinceVersion="6" description="The chunk holds segments that their extent manager's table does not account for. Expected: the extent manager; found: the chunk">115</validValue>
       <validValue name="LISTING_DISKS" sinceVersion="6" description="An extent manager has just started and is still listing the disks; try again. Expected: the extent manager; found: the chunk">116</validValue>
       <validValue name="LOSS_DIFFERS" sinceVersion="7" description="The extent manager's table lacks another number of segments than the command accepts. Expected: the missing segments; found: the accepted ones">117</validValue>
+      <validValue name="NO_TABLE_IDENTITY" sinceVersion="9" description="The extent manager's table has no identity, and it has not waived that">140</validValue>
+      <validValue name="NO_FENCING" sinceVersion="9" description="The extent manager does not fence its disks, and has not waived that">141</validValue>
+      <validValue name="NO_STORED_ID" sinceVersion="9" description="The daemon does not store the chunk's id on its disk, and has not waived that">142</validValue>
+      <validValue name="DISK_MAYBE_EMPTY" sinceVersion="9" description="A disk without an id may be empty, or may hold the segments of the chunk at its address. Expected: 1 if that chunk's id was stored on its disk; found: the chunk">143</validValue>
       <validValue name="SURVIVAL_DOMAIN_FULL" sinceVersion="8" description="Space is left only where SURVIVE_LOSS_OF forbids another segment of the extent. Expected: the SurvivalRule; found: the id of a node in a domain that is full">118</validValue>
       <validValue name="SURVIVAL_IMPOSSIBLE" sinceVersion="8" description="No placement in this pool can make such an extent meet SURVIVE_LOSS_OF, whatever its free space. Expected: the SurvivalRule; found: the pool's number of such domains">119</validValue>
       <validValue name="CLUSTER_WIDE_SETTING" sinceVersion="8" description="The setting applies to the whole cluster, and no pool can override it; found: the key">120</validValue>
@@ -674,6 +686,8 @@
     <field name="pool" id="6" type="Name" description="Storage pool; not given: default"/>
     <field name="keepsId" id="7" type="BooleanType" presence="optional" sinceVersion="3" description="The daemon stores the chunk's id with the data and sends it as the sender. If it sends no id, its disk is new"/>
     <field name="emptyDisk" id="8" type="BooleanType" presence="optional" sinceVersion="8" description="The daemon found neither an id nor data on its disk. From feature level 8 on, the disk never becomes a chunk that has segments or reservations"/>
+    <field name="storedId" id="9" type="Safeguard" sinceVersion="9" description="Only needed without keepsId: WAIVED for a chunk that is deliberately identified by its address"/>
+    <field name="maybeEmpty" id="10" type="BooleanType" presence="optional" sinceVersion="9" description="The daemon found no id, and cannot tell whether its disk has data. Over HTTPS, true if keepsId is sent without emptyDisk"/>
   </sbe:message>
 
   <sbe:message name="RemoveChunk" id="25" description="Starts the evacuation of a chunk: IN_USE to REMOVING">
@@ -793,6 +807,8 @@
     <field name="tableId" id="5" type="int64" sinceVersion="6" description="Lineage id, which all versions of the table share; 0: none"/>
     <field name="tableVersion" id="6" type="int64" sinceVersion="6" description="Change count in the upper 40 bits, and 24 random bits. Without a stored identity: count 0 and a non-zero hash of the contents"/>
     <field name="reconnects" id="7" type="BooleanType" presence="optional" sinceVersion="7" description="This process has connected before, so it has not restarted on another table"/>
+    <field name="tableIdentity" id="8" type="Safeguard" sinceVersion="9" description="Only needed without a tableState: WAIVED for a table that deliberately has no identity, which also waives fencing"/>
+    <field name="fencing" id="9" type="Safeguard" sinceVersion="9" description="PRESENT if the disks reject a replaced process of this extent manager, or WAIVED"/>
   </sbe:message>
 
   <sbe:message name="RemoveEm" id="51" description="Unregisters an extent manager and deletes its rows, reservations, quotas and minimum shares, in one command">

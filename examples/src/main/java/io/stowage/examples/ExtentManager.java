@@ -54,6 +54,7 @@ public final class ExtentManager implements ExtentListener, MovableSegments, Aut
         table = new ExtentTable(file);
         this.targetExtents = targetExtents;
         client = ExtentManagerClient.connect(new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(session)
                 .ledger(table.ledger(THICK))
                 .listener(this));

@@ -19,6 +19,7 @@ public final class LowLevelProgram {
                 .senderId(99)
                 .incarnation(System.currentTimeMillis());
         final ExtentManagerClient.Context context = new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(session)
                 .listener((correlationId, version, reply) -> {
                     AllocatedItem.listOf(reply)

@@ -4,7 +4,10 @@ import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Copy;
 import io.stowage.client.keeper.Disks;
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.StoredSegment;
+import io.stowage.client.keeper.TableIdentity;
+import io.stowage.codecs.Tier;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class MemoryStore implements io.stowage.client.keeper.ExtentTable, Disks {
     private final Map<Long, Extent> extents = new HashMap<>();
     private final Set<Long> deleted = new HashSet<>();
+    private final Map<Integer, Long> epochs = new HashMap<>();
+    private TableIdentity identity = TableIdentity.UNASSIGNED;
 
     @Override
     public Collection<Extent> extents() {
@@ -46,6 +51,32 @@ final class MemoryStore implements io.stowage.client.keeper.ExtentTable, Disks {
     @Override
     public boolean wasDeleted(final long id) {
         return deleted.contains(id);
+    }
+
+    @Override
+    public TableIdentity loadTableIdentity() {
+        return identity;
+    }
+
+    @Override
+    public void saveTableIdentity(final TableIdentity next) {
+        identity = next;
+    }
+
+    @Override
+    public boolean usesFencing() {
+        return true;
+    }
+
+    @Override
+    public CompletableFuture<Long> fence(final Chunk chunk, final long epoch) {
+        return CompletableFuture.completedFuture(epochs.merge(chunk.id(), epoch, Math::max));
+    }
+
+    @Override
+    public CompletableFuture<?> deleteFenced(
+            final Chunk chunk, final Tier tier, final long extent, final FencingToken token) {
+        return delete(chunk, extent);
     }
 
     @Override

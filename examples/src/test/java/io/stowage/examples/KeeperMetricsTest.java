@@ -54,6 +54,7 @@ class KeeperMetricsTest {
         final MeterRegistry registry = new SimpleMeterRegistry();
         try (StandaloneServer server = SmallServer.launch(directory, Secrets.NONE);
                 ChunkClient chunk = ChunkClient.connect(new ChunkClient.Context()
+                        .withoutStoredId()
                         .session(session(server))
                         .registration(ChunkRegistration.of("node", "127.0.0.1", 9000))
                         .probe(measurement -> measurement.capacity(Tier.CAPACITY, 1L << 40)));

@@ -37,6 +37,7 @@ public final class DatagramChunks implements AutoCloseable {
     public ChunkClient add(final SessionContext session) {
         final int number = clients.size();
         final ChunkClient client = ChunkClient.asyncConnect(new ChunkClient.Context()
+                .withoutStoredId()
                 .session(session.incarnation(1).errorHandler(lost -> {}))
                 .registration(new ChunkRegistration(
                         "n" + number, "10.0.0." + (number + 1), "z1", "r1", "", 10_201, "", TEBIBYTE, 0))

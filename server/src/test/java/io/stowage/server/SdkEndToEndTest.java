@@ -370,6 +370,7 @@ class SdkEndToEndTest {
 
     private ChunkClient chunk(final String endpoint, final int number) {
         final ChunkClient client = ChunkClient.asyncConnect(new ChunkClient.Context()
+                .withoutStoredId()
                 .session(session(endpoint, Role.CHUNK, 0))
                 .registration(new ChunkRegistration(
                         "n" + number, "10.0.0." + number, "z1", "r1", "", 10_201, "", CAPACITY_BYTES, 0))
@@ -393,6 +394,7 @@ class SdkEndToEndTest {
 
     private ExtentManagerClient extentManager(final String endpoint, final ExtentListener listener) {
         final ExtentManagerClient client = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(session(endpoint, Role.EXTENT_MANAGER, 1))
                 .listener(listener));
         agents.add(client);

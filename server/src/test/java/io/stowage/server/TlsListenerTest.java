@@ -122,6 +122,7 @@ class TlsListenerTest {
             final int extents = 2_000;
             final int[] granted = {0};
             try (ExtentManagerClient em = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                            .withoutTableIdentity()
                             .session(session(dedicated, Role.EXTENT_MANAGER).senderId(1))
                             .listener((correlationId, version, reply) -> {
                                 reply.items().forEach(item -> granted[0] += (int) item.extents());

@@ -1,7 +1,10 @@
 package io.stowage.testkit;
 
+import io.stowage.client.ResultText;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
+import io.stowage.codecs.Reason;
+import io.stowage.codecs.ResultCode;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -82,6 +85,10 @@ final class CheckedStore<S> {
                 cluster.keepers.size() == 1 && cluster.pollers.size() > pollers,
                 () ->
                         "open() must connect one keeper with stowage().session(), and poll it with stowage().onTick(...)");
+        final Reason gap = cluster.server.missingSafeguard();
+        Rule.SAFEGUARDS.check(
+                gap == Reason.NONE,
+                () -> "A server would refuse this store: " + ResultText.of(ResultCode.MALFORMED, gap, 0, 0));
         adopt(store());
     }
 

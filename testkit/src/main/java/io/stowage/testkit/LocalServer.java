@@ -42,6 +42,7 @@ final class LocalServer implements InProcessServer, KeeperInterceptor, LocalEngi
     private final Sender operator = new Sender(Role.OPERATOR, 0, 1, lastSessionId.incrementAndGet());
     private final Consumer<ObservedDisks> keeperListener;
     private volatile LongConsumer allocationListener = _ -> {};
+    private Reason missingSafeguard = Reason.NONE;
     private final Limits limits;
     private LocalEngine engine;
     private volatile boolean isUp = true;
@@ -143,6 +144,17 @@ final class LocalServer implements InProcessServer, KeeperInterceptor, LocalEngi
         final ObservedDisks observed = ObservedDisks.of(keeper, table, disks);
         keeperListener.accept(observed);
         return observed;
+    }
+
+    /** Any keeper is admitted, so that a store can be tested before it is complete. {@link StoreContract} asks. */
+    @Override
+    public void onSafeguards(final Reason gap) {
+        missingSafeguard = gap;
+    }
+
+    /** Returns why a real server would refuse the keeper that connected last, or NONE. */
+    Reason missingSafeguard() {
+        return missingSafeguard;
     }
 
     void setAllocationListener(final LongConsumer listener) {

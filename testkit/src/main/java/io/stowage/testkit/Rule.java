@@ -21,6 +21,7 @@ enum Rule {
     CONCURRENT_WRITE(
             "a recorded write and a pending change of the same extent both take effect, and a save can still lower the generation"),
     NO_WAITING("the asynchronous methods, pollChanges, extent and policy never wait for storage"),
+    SAFEGUARDS("the table has an identity and the disks use fencing, unless the keeper's context waives them"),
     WRONG_TABLE("an outdated, empty or foreign table is refused, and changes no disk"),
     RIGHT_TABLE("once the right table is back, every acknowledged write can be read"),
     SINGLE_MANAGER("a refused, frozen or replaced extent manager does no harm"),

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.TestFactory;
  * If the table has an identity and is in {@link TestStowage#directory}, it opens the store on an empty, an earlier and a
  * foreign table, and opens a second instance in another directory.
  *
+ * <p>Like a server, it fails a store that lacks a table identity or fencing without having waived them.
+ *
  * <p>The abstract methods are called one at a time, and may fail during a fault. They wait with
  * {@link TestStowage#await} or the session's idle strategy. If the store takes overlapping calls, also override
  * {@link #startWrite} and {@link #startRead}. Keep the extents small, such as 64 KiB, and copy them in a dozen blocks or more.

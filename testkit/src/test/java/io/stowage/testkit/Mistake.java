@@ -3,6 +3,7 @@ package io.stowage.testkit;
 /** The bugs that can be planted in the sample store. */
 enum Mistake {
     NONE,
+    FENCING_NOT_WAIVED,
     WRITE_NOT_FENCED,
     COPY_NOT_FENCED,
     DELETION_NOT_FENCED,

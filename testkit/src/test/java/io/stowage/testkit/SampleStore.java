@@ -51,9 +51,15 @@ final class SampleStore implements AutoCloseable {
         disks.isFenced &= identityDirectory != null;
         final SessionContext session = stowage.session();
         lastGeneration = session.incarnation() << 32;
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, disks)
+        final ExtentKeeper.Context context = new ExtentKeeper.Context(session, table, disks)
                 .asyncTableChanges(isAsync)
-                .elevationWindowNs(TimeUnit.SECONDS.toNanos(10)));
+                .elevationWindowNs(TimeUnit.SECONDS.toNanos(10));
+        if (identityDirectory == null) {
+            context.withoutTableIdentity();
+        } else if (!disks.isFenced && mistake != Mistake.FENCING_NOT_WAIVED) {
+            context.withoutFencing();
+        }
+        keeper = ExtentKeeper.connect(context);
         lastId = files.highestId();
         stowage.onTick(keeper::poll);
     }

@@ -64,6 +64,7 @@ class StoreContractTest extends StoreContract<SampleStore> {
     @ParameterizedTest
     @CsvSource({
         "RENAME_NOT_FLUSHED,     DURABLE_SAVE",
+        "FENCING_NOT_WAIVED,     SAFEGUARDS",
         "WRITE_NOT_FENCED,       FENCING",
         "ID_REUSED,              UNIQUE_ID",
         "MARK_STALE_MISSED,      MARK_STALE",

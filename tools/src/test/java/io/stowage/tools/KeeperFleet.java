@@ -81,6 +81,7 @@ final class KeeperFleet implements AutoCloseable {
         final Store store = new Store();
         keeper = ExtentKeeper.connect(settings.apply(new ExtentKeeper.Context(
                         connection.newSession(Role.EXTENT_MANAGER).senderId(EM).incarnation(1), store, store)
+                .withoutTableIdentity()
                 .settings(new ExtentSettings().reportIntervalNs(INTERVAL_NS))));
         polling = thread.scheduleWithFixedDelay(this::poll, 0, 3, TimeUnit.MILLISECONDS);
         await(() -> server.run("status", "--json").json().get("healthy").asInt() == racks.length);
@@ -98,6 +99,7 @@ final class KeeperFleet implements AutoCloseable {
             return daemons.put(
                     node,
                     ChunkClient.connect(new ChunkClient.Context()
+                            .withoutStoredId()
                             .session(connection.newSession(Role.CHUNK).incarnation(++incarnation))
                             .bootId(bootIds.getOrDefault(node, 0L))
                             .settings(new ChunkSettings(INTERVAL_NS, TIMEOUT_NS, INTERVAL_NS))

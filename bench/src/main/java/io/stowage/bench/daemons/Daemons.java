@@ -61,6 +61,7 @@ public final class Daemons implements AutoCloseable {
     private ChunkClient client(final int number, final IntFunction<SessionContext> sessions) {
         final int node = number / perNode;
         return ChunkClient.asyncConnect(new ChunkClient.Context()
+                .withoutStoredId()
                 .session(sessions.apply(node).errorHandler(error -> onError(number, error)))
                 .registration(new ChunkRegistration(
                         "n" + node,

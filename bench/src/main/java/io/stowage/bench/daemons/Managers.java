@@ -72,6 +72,7 @@ final class Managers implements Agent, AutoCloseable {
         for (int i = 0; i < count; i++) {
             final int number = i;
             clients.add(ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                    .withoutTableIdentity()
                     .ledger(ledger(3 * options.extents() / count, options.chunks()))
                     .session(sessions.get()
                             .aeron(aeron)

@@ -49,6 +49,7 @@ final class LoadThread implements AutoCloseable {
     static LoadThread ofKeeper(
             final SessionContext session, final WatchedTable table, final int rate, final boolean prefetches) {
         final ExtentKeeper.Context context = new ExtentKeeper.Context(session, table, table)
+                .withoutTableIdentity()
                 .prefetch(prefetches ? STOCK_SECONDS * rate : 0, Long.MAX_VALUE);
         return new LoadThread("bench-keeper-" + session.senderId(), thread -> {
             try (ExtentKeeper keeper = ExtentKeeper.connect(context)) {

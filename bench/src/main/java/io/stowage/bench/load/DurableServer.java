@@ -80,6 +80,7 @@ final class DurableServer implements AutoCloseable {
         opened.push(own);
         final Disks emptyDisks = new EmptyDisks() {};
         return new ExtentKeeper.Context(server.session(own, Role.EXTENT_MANAGER, ++lastEm), table, emptyDisks)
+                .withoutTableIdentity()
                 .prefetch(prefetchedExtents, Long.MAX_VALUE);
     }
 

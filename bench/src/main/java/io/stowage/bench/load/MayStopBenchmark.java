@@ -76,6 +76,7 @@ public final class MayStopBenchmark {
             final GeneratedTable table = new GeneratedTable(server.build(aeron, shape), extents);
             try (ExtentKeeper keeper = ExtentKeeper.asyncConnect(
                             new ExtentKeeper.Context(server.session(aeron, Role.EXTENT_MANAGER, KEEPER), table, table)
+                                    .withoutTableIdentity()
                                     .balance(false));
                     BlockingOperator operator =
                             BlockingOperator.connect(server.session(aeron, Role.OPERATOR, 0), TIMEOUT_NS)) {

@@ -40,6 +40,7 @@ public final class ReportingManagers {
         }
         final ReportListener listener = new ReportListener();
         try (ExtentManagerClient client = ExtentManagerClient.connect(new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(session)
                 .ledger(ledger)
                 .listener(listener))) {

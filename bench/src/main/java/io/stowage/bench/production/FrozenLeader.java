@@ -152,6 +152,7 @@ final class FrozenLeader implements AutoCloseable {
 
     private void addChunk(final Figure figure, final SessionContext session) {
         chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                .withoutStoredId()
                 .session(session.incarnation(1).errorHandler(expectedLoss -> {}))
                 .settings(ChunkSettings.DEFAULTS.withKeepAliveIntervalNs(SEND_INTERVAL_NS))
                 .registration(new ChunkRegistration(

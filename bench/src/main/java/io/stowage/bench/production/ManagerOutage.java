@@ -35,6 +35,7 @@ final class ManagerOutage implements ExtentListener, AutoCloseable {
 
     ManagerOutage(final SessionContext session) {
         client = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(session.errorHandler(expectedLoss -> {}))
                 .listener(this));
     }

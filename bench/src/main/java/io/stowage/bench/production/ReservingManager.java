@@ -51,6 +51,7 @@ final class ReservingManager implements PolledClient.Session, Contender.Blocking
                 .segmentBytes(SEGMENT_BYTES);
         idle = session.idleStrategy();
         client = ExtentManagerClient.connect(new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(session)
                 // A late reply must be timed, not given up.
                 .settings(new ExtentSettings().requestTimeoutNs(Wait.TIMEOUT_NS))

@@ -85,7 +85,7 @@ final class StowageRun implements AutoCloseable {
                 .maxReconnectDelayNs(1)
                 .nanoClock(() -> TimeUnit.MILLISECONDS.toNanos(bandwidth.nowMs()))
                 .errorHandler(error -> lastError = error);
-        final ExtentKeeper.Context context = new ExtentKeeper.Context(session, store, store);
+        final ExtentKeeper.Context context = new ExtentKeeper.Context(session, store, store).withoutFencing();
         setup.pace().accept(context);
         return ExtentKeeper.asyncConnect(context);
     }

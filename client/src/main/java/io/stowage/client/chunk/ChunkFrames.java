@@ -11,6 +11,7 @@ import io.stowage.codecs.KeepAliveEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.RegisterChunkEncoder;
 import io.stowage.codecs.RegisterNodeEncoder;
+import io.stowage.codecs.Safeguard;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
@@ -27,6 +28,13 @@ import org.jspecify.annotations.Nullable;
  * at offset 0.
  */
 final class ChunkFrames {
+    /** What is known about a disk without an id. */
+    enum Emptiness {
+        NOT_EMPTY,
+        MAYBE_EMPTY,
+        EMPTY
+    }
+
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(1024);
     private final RegistrationWriter registrations = new RegistrationWriter();
     private final KeepAliveWriter keepAlive = new KeepAliveWriter();
@@ -54,13 +62,16 @@ final class ChunkFrames {
             final long correlationId,
             final ChunkRegistration registration,
             final boolean keepsId,
-            final boolean isDiskEmpty) {
+            final Safeguard storedId,
+            final Emptiness emptiness) {
         final RegisterChunkEncoder chunk = registrations
                 .chunk(buffer, IpAddresses.parse(registration.ip()), registration.port(), registration.pool())
                 .capabilities(registration.capabilities())
                 .rawCapacityBytes(registration.rawCapacityBytes())
                 .keepsId(keepsId ? BooleanType.TRUE : BooleanType.FALSE)
-                .emptyDisk(isDiskEmpty ? BooleanType.TRUE : BooleanType.FALSE);
+                .storedId(keepsId ? Safeguard.PRESENT : storedId)
+                .emptyDisk(emptiness == Emptiness.NOT_EMPTY ? BooleanType.FALSE : BooleanType.TRUE)
+                .maybeEmpty(emptiness == Emptiness.MAYBE_EMPTY ? BooleanType.TRUE : BooleanType.FALSE);
         identity.writeTo(chunk.header(), correlationId);
         return MessageHeaderEncoder.ENCODED_LENGTH + chunk.encodedLength();
     }

@@ -1,5 +1,6 @@
 package io.stowage.client.chunk;
 
+import io.stowage.client.chunk.ChunkFrames.Emptiness;
 import io.stowage.client.chunk.internal.ChunkProtocol;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.internal.frame.FrameReader;
@@ -15,6 +16,7 @@ import io.stowage.codecs.RegisterChunkReplyDecoder;
 import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Safeguard;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +63,8 @@ final class ChunkStateMachine implements ChunkProtocol {
     private boolean wantsPeers;
     private boolean mustRegister;
     private boolean keepsId;
-    private boolean isDiskEmpty;
+    private Safeguard storedId = Safeguard.NOT_STATED;
+    private Emptiness emptiness = Emptiness.NOT_EMPTY;
     private boolean isJustRegistered;
     private boolean insistsOnId;
     private int renumberingTries;
@@ -135,7 +138,17 @@ final class ChunkStateMachine implements ChunkProtocol {
 
     @Override
     public void emptyDisk() {
-        isDiskEmpty = true;
+        emptiness = Emptiness.EMPTY;
+    }
+
+    @Override
+    public void maybeEmptyDisk() {
+        emptiness = Emptiness.MAYBE_EMPTY;
+    }
+
+    @Override
+    public void storedId(final Safeguard stated) {
+        storedId = stated;
     }
 
     @Override
@@ -308,8 +321,13 @@ final class ChunkStateMachine implements ChunkProtocol {
             return 0;
         }
         final long correlationId = identity.nextCorrelationId();
-        final int length =
-                frames.registerChunk(identity, correlationId, registration, keepsId, isDiskEmpty && chunk() == 0);
+        final int length = frames.registerChunk(
+                identity,
+                correlationId,
+                registration,
+                keepsId,
+                storedId,
+                chunk() == 0 ? emptiness : Emptiness.NOT_EMPTY);
         return send(out, length, correlationId, ChunkState.AWAIT_CHUNK, nowNs);
     }
 
@@ -532,6 +550,7 @@ final class ChunkStateMachine implements ChunkProtocol {
         return result == ResultCode.FENCED
                 || result == ResultCode.WRONG_CLUSTER
                 || result == ResultCode.NOT_AUTHORISED
-                || reason == Reason.CHUNK_REMOVED;
+                || reason == Reason.CHUNK_REMOVED
+                || reason == Reason.NO_STORED_ID;
     }
 }

@@ -70,7 +70,7 @@ public interface Disks {
      * Returns whether the daemons check {@link FencingToken}s. If so, implement {@link #fence} and {@link #deleteFenced},
      * and send the token of each {@link Copy}, {@link Conversion} and {@link ExtentWrite}. The table needs an identity.
      *
-     * @return false by default.
+     * @return false by default, which a new extent manager must {@linkplain ExtentKeeper.Context#withoutFencing declare}.
      */
     default boolean usesFencing() {
         return false;

@@ -3,6 +3,7 @@ package io.stowage.client.keeper;
 import io.stowage.client.ExtentManagerClient;
 import io.stowage.client.SessionContext;
 import io.stowage.client.StowageException;
+import io.stowage.client.internal.access.ClientAccess;
 import io.stowage.client.internal.access.InProcessServer;
 import io.stowage.client.internal.frame.Refusal;
 import io.stowage.client.keeper.internal.Keeper;
@@ -14,6 +15,7 @@ import io.stowage.client.keeper.internal.replicas.ReplicaLink;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.space.ExtentState;
 import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.Safeguards;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +84,13 @@ public final class ExtentKeeper implements AutoCloseable {
                 .settings(context.settings)
                 .ledger(keeper.ledger())
                 .listener(keeper.events());
+        final Safeguards safeguards = keeper.safeguards(context.safeguards);
+        if (interceptor == null) {
+            ClientAccess.INSTANCE.safeguards(clientContext, safeguards);
+        } else {
+            interceptor.onSafeguards(safeguards.gap());
+            ClientAccess.INSTANCE.safeguards(clientContext, Safeguards.NOT_STATED);
+        }
         client = isBlocking
                 ? ExtentManagerClient.connect(clientContext)
                 : ExtentManagerClient.asyncConnect(clientContext);
@@ -578,6 +587,7 @@ public final class ExtentKeeper implements AutoCloseable {
         private final Replicas.@Nullable Context replicas;
         private final KeeperSettings options = new KeeperSettings();
         private ExtentSettings settings = new ExtentSettings();
+        private Safeguards safeguards = Safeguards.MISSING;
 
         /**
          * Creates a context for a keeper that also {@link ExtentKeeper#replicas reads and writes replicas}.
@@ -594,7 +604,9 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Creates a context for an application that has its own data path.
+         * Creates a context for an application that has its own data path. The server refuses a new extent manager
+         * unless the table has an {@link TableIdentity identity} and the disks {@link Disks#usesFencing use fencing}, or
+         * it declares {@link #withoutTableIdentity} or {@link #withoutFencing}.
          *
          * @param session the connection settings, including the extent manager's sender id and incarnation.
          * @param table the extent table, as the previous run left it.
@@ -605,6 +617,28 @@ public final class ExtentKeeper implements AutoCloseable {
             this.table = table;
             this.disks = disks;
             replicas = null;
+        }
+
+        /**
+         * Declares that the disks deliberately do not {@link Disks#usesFencing use fencing}. A replaced process, or a
+         * request that has timed out, can then overwrite newer data.
+         *
+         * @return this context.
+         */
+        public Context withoutFencing() {
+            safeguards = safeguards.withoutFencing();
+            return this;
+        }
+
+        /**
+         * Declares that the table deliberately has no {@link TableIdentity identity}. The server then accepts an old,
+         * empty or foreign table. Fencing needs an identity, so this implies {@link #withoutFencing}.
+         *
+         * @return this context.
+         */
+        public Context withoutTableIdentity() {
+            safeguards = Safeguards.WAIVED;
+            return this;
         }
 
         /**

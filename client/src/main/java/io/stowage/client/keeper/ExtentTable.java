@@ -133,7 +133,8 @@ public interface ExtentTable {
      * Returns what {@link #saveTableIdentity} stored; called at startup. Implement both methods, so that the keeper
      * refuses to start on an old backup, another manager's table, or an empty one while the disks have segments.
      *
-     * @return {@link TableIdentity#UNASSIGNED} before the first save. By default null: the table cannot store one.
+     * @return {@link TableIdentity#UNASSIGNED} before the first save. By default null: the table cannot store one,
+     *     which a new extent manager must {@linkplain ExtentKeeper.Context#withoutTableIdentity declare}.
      */
     default @Nullable TableIdentity loadTableIdentity() {
         return null;

@@ -6,6 +6,7 @@ import io.stowage.client.internal.frame.FrameSink;
 import io.stowage.client.internal.frame.Refusal;
 import io.stowage.client.space.internal.KeeperChannel.Claim;
 import io.stowage.client.space.internal.ManagerListener;
+import io.stowage.client.space.internal.Safeguards;
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConnectEmEncoder;
 import io.stowage.codecs.ConnectEmReplyDecoder;
@@ -56,6 +57,7 @@ final class EmConnector {
     private long thinBlockBytes;
     private @Nullable Refusal refusal;
     private Claim table = Claim.NONE;
+    private Safeguards safeguards = Safeguards.NOT_STATED;
 
     EmConnector(
             final ExtentSettings settings,
@@ -115,6 +117,10 @@ final class EmConnector {
 
     void present(final Claim claim) {
         table = claim;
+    }
+
+    void safeguards(final Safeguards stated) {
+        safeguards = stated;
     }
 
     void onConnected() {
@@ -257,6 +263,8 @@ final class EmConnector {
         connectEm
                 .capabilities(settings.capabilities())
                 .reconnects(wasConnected ? BooleanType.TRUE : BooleanType.FALSE)
+                .tableIdentity(safeguards.tableIdentity())
+                .fencing(safeguards.fencing())
                 .tableState(table.state())
                 .tableSender(Integer.toUnsignedLong(table.sender()))
                 .tableId(table.id())

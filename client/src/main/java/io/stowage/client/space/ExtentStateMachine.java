@@ -9,6 +9,7 @@ import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.client.space.internal.PlacementKind;
 import io.stowage.client.space.internal.ReportState;
 import io.stowage.client.space.internal.RepositionRequest;
+import io.stowage.client.space.internal.Safeguards;
 import io.stowage.codecs.ApplicationCall;
 import io.stowage.codecs.CommandKind;
 import io.stowage.codecs.PolicyObstacle;
@@ -429,6 +430,11 @@ final class ExtentStateMachine implements ManagerProtocol {
     @Override
     public void topologyVersion(final long version) {
         heartbeat.topologyVersion(version);
+    }
+
+    @Override
+    public void safeguards(final Safeguards stated) {
+        connector.safeguards(stated);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.stowage.scenario;
 
+import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.RegisterChunkDecoder;
 import io.stowage.codecs.ReportSpaceRowsDecoder;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.Safeguard;
 import io.stowage.codecs.wire.Templates;
 import java.util.HashMap;
 import java.util.List;
@@ -156,6 +158,32 @@ public final class RequestLine {
             }
             return reply;
         });
+    }
+
+    /**
+     * Returns this request with each safeguard that it does not state declared as missing. Scenarios and operators' tools
+     * state none, and are not checked; a real client must not get that by leaving a field out.
+     */
+    public RequestLine requiringSafeguards() {
+        if (templateId() != ConnectEmDecoder.TEMPLATE_ID && templateId() != RegisterChunkDecoder.TEMPLATE_ID) {
+            return this;
+        }
+        final ObjectNode strict = (ObjectNode) json.deepCopy();
+        if (templateId() == ConnectEmDecoder.TEMPLATE_ID) {
+            declareMissing(strict, "fencing");
+        } else {
+            declareMissing(strict, "storedId");
+            if (checked(() -> fields.has("keepsId") && fields.flag("keepsId") && !fields.has("emptyDisk"))) {
+                strict.put("maybeEmpty", true);
+            }
+        }
+        return of(strict);
+    }
+
+    private void declareMissing(final ObjectNode strict, final String safeguard) {
+        if (!fields.has(safeguard) || checked(() -> fields.oneOf(safeguard, Safeguard.class)) == Safeguard.NOT_STATED) {
+            strict.put(safeguard, Safeguard.MISSING.name());
+        }
     }
 
     /** Returns the request as compact JSON on one line. */

@@ -29,6 +29,7 @@ import io.stowage.codecs.RemovePoolDecoder;
 import io.stowage.codecs.RenameNodeDecoder;
 import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.RevokeDecoder;
+import io.stowage.codecs.Safeguard;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetLicenceDecoder;
 import io.stowage.codecs.SetMemberListDecoder;
@@ -155,6 +156,10 @@ final class CommandDetails {
                 // All members must record the same text, and those of version 0.7 lack the field.
                 if (tables.cluster.level() >= FeatureLevel.V0_8) {
                     constant("emptyDisk", command.emptyDisk());
+                }
+                if (tables.cluster.level() >= FeatureLevel.V0_9 && command.storedId() != Safeguard.NOT_STATED) {
+                    constant("storedId", command.storedId());
+                    constant("maybeEmpty", command.maybeEmpty());
                 }
             }
             case RemoveChunkDecoder.TEMPLATE_ID -> chunk(((RemoveChunkDecoder) decoder).chunk());

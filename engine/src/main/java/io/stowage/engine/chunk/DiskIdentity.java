@@ -1,5 +1,6 @@
 package io.stowage.engine.chunk;
 
+import io.stowage.codecs.Health;
 import io.stowage.codecs.Role;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.space.SpaceAccounting;
@@ -23,6 +24,7 @@ import io.stowage.engine.table.RowTable;
  *  none                     free, or in use             a new chunk, or the chunk at that address
  *  none                     used by a claimed chunk     a new chunk; the other chunk loses its address
  *  none, and an empty disk  used by a chunk with data   a new chunk; the other chunk loses its address
+ *  none, and maybe empty    used by a chunk with data   refused; see {@link #mayBeOccupant}
  *  a known chunk's          its own, or free            that chunk, now at this address
  *  a known chunk's          used by another chunk       that chunk; the other chunk loses its address
  *  a responsive chunk's     not its own                 refused: two disks have the same ID
@@ -180,6 +182,23 @@ final class DiskIdentity {
                 && cluster.hasAssignedChunkId(chunks.id(occupant));
     }
 
+    /**
+     * Returns whether a disk without an ID that is only possibly empty may hold the segments of {@code occupant}, as when
+     * they are on a raw device or the mount has failed. A chunk whose ID was on its disk gives way once it is LOST,
+     * because that disk can return under its ID. Any other chunk would lose its data with its address.
+     */
+    boolean mayBeOccupant(final CommandContext command, final int occupant) {
+        return occupant != RowTable.NONE
+                && command.header().sender() == NO_ID
+                && holdsAnything(occupant)
+                && !(isIdOnDisk(occupant) && chunks.health(occupant) == Health.LOST.value());
+    }
+
+    /** Returns whether the disk neither has an ID nor will store one, and has never been in service as a chunk. */
+    boolean isNewWithoutId(final CommandContext command) {
+        return !keepsId && command.header().sender() == NO_ID && (known == RowTable.NONE || hasNoKeepAlive(known));
+    }
+
     private boolean isDaemonFromLevel8() {
         return isDaemon && cluster.level() >= FeatureLevel.V0_8;
     }
@@ -188,7 +207,7 @@ final class DiskIdentity {
      * Returns whether the chunk's daemon has stated that it stores the ID. A restore also revokes the claim of a chunk
      * without a keepalive, whose daemon may store none.
      */
-    private boolean isIdOnDisk(final int chunk) {
+    boolean isIdOnDisk(final int chunk) {
         return chunks.claim(chunk) != Claim.ANYBODY && !(chunks.claim(chunk) == Claim.NOBODY && hasNoKeepAlive(chunk));
     }
 

@@ -39,6 +39,7 @@ public final class RegisterChunkCommand {
     private final ChunkCommands chunkCommands;
     private final SpaceAccounting accounting;
     private final DiskIdentity identity;
+    private final DiskSafeguards safeguards;
     private final Troubles faults;
     private final Replies replies;
     private final RegisterChunkDecoder registerChunk = new RegisterChunkDecoder();
@@ -61,6 +62,7 @@ public final class RegisterChunkCommand {
         this.chunkCommands = chunkCommands;
         this.accounting = accounting;
         identity = new DiskIdentity(tables, accounting);
+        safeguards = new DiskSafeguards(tables, identity, replies);
         this.replies = replies;
     }
 
@@ -95,7 +97,12 @@ public final class RegisterChunkCommand {
             final int sentId = (int) command.header().sender();
             final long incarnation = command.header().incarnation();
             final boolean storesId = registerChunk.keepsId() == BooleanType.TRUE;
-            switch (identity.identify(command, occupant, storesId, registerChunk.emptyDisk() == BooleanType.TRUE)) {
+            final DiskIdentity.Verdict verdict =
+                    identity.identify(command, occupant, storesId, registerChunk.emptyDisk() == BooleanType.TRUE);
+            if (!safeguards.admits(command, registerChunk, occupant)) {
+                return;
+            }
+            switch (verdict) {
                 case NEW -> {
                     if (storesId && sentId != 0 && cluster.provenance() == Provenance.UNPROVEN) {
                         // Only an earlier state of this cluster can have given the disk its ID.
@@ -151,6 +158,7 @@ public final class RegisterChunkCommand {
             topology.changed(command);
         }
         identity.claim(command, chunk, chunk != occupant);
+        safeguards.onRegistered(command, registerChunk, chunk);
         grow(chunk, growth);
         final long capabilities = registerChunk.capabilities();
         if (!ReportedCapabilities.areUnknown(command, cluster, capabilities)) {
@@ -204,6 +212,7 @@ public final class RegisterChunkCommand {
         displace(command, occupant);
         final int chunk = chunks.create(identity.newId(command), node, registerChunk.port(), pool);
         identity.claim(command, chunk, false);
+        safeguards.onCreated(command, registerChunk, chunk);
         accounting.open(chunk);
         chunks.capabilities(chunk, ReportedCapabilities.effective(command, cluster, registerChunk.capabilities()));
         chunks.rawCapacityBytes(chunk, rawCapacityBytes);

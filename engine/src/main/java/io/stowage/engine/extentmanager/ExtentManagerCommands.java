@@ -58,6 +58,7 @@ public final class ExtentManagerCommands {
     private final Modes modes;
     private final SpreadCommands spread;
     private final TableCommands tableCommands;
+    private final ManagerSafeguards safeguards;
     private final FindingCommands findings;
     private final Troubles faults;
     private final SafetyVersion safety;
@@ -86,6 +87,7 @@ public final class ExtentManagerCommands {
         cluster = tables.cluster;
         config = tables.config;
         ems = tables.ems;
+        safeguards = new ManagerSafeguards(tables, replies);
         liveness = new ExtentManagerLiveness(tables);
         rebuilds = new RebuildWatch(tables);
         shares = new MoveShares(tables);
@@ -123,7 +125,9 @@ public final class ExtentManagerCommands {
             replies.send(command, ResultCode.CAPABILITY_MISSING, Reason.MISSING_CAPABILITIES, 0, lacking);
             return;
         }
-        if (!mayConnect(command, em, incarnation) || (checksTables() && !tableCommands.admits(command, connect))) {
+        if (!mayConnect(command, em, incarnation)
+                || !safeguards.admits(command, connect, em)
+                || (checksTables() && !tableCommands.admits(command, connect))) {
             return;
         }
         if (em == RowTable.NONE) {
@@ -138,6 +142,7 @@ public final class ExtentManagerCommands {
                 quotas.restarted(em);
             }
         }
+        safeguards.onConnected(command, connect, em);
         firstReport.onConnect(em, incarnation, connect.reconnects() == BooleanType.TRUE, tableCommands.isProven(em));
         if (!areUnknown) {
             ems.capabilities(em, ReportedCapabilities.effective(command, cluster, capabilities));

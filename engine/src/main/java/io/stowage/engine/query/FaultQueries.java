@@ -45,6 +45,7 @@ final class FaultQueries {
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
     private final RestoreWait restoreWait;
+    private final MissingSafeguards safeguards;
     private final TroublesReplyEncoder reply = new TroublesReplyEncoder();
     private final Troubles ofHost = new Troubles();
     private Consumer<Troubles> host = none -> {};
@@ -58,6 +59,7 @@ final class FaultQueries {
         chunks = tables.chunks;
         ems = tables.ems;
         restoreWait = new RestoreWait(tables);
+        safeguards = new MissingSafeguards(tables);
         this.replies = replies;
     }
 
@@ -76,6 +78,7 @@ final class FaultQueries {
         if (cluster.restoredAtMs() != 0) {
             addRestore(ofHost, query.timestampMs());
         }
+        safeguards.addTo(ofHost);
         int count = ofHost.count();
         for (int i = 0; i < faults.count(); i++) {
             count += isActive(faults.get(i), query.timestampMs()) ? 1 : 0;
@@ -215,6 +218,10 @@ final class FaultQueries {
         final int chunk = chunks.findById(fault.subject);
         if (chunk == RowTable.NONE || fault.kind == TroubleKind.DISK_GONE) {
             return chunk != RowTable.NONE;
+        }
+        if (fault.kind == TroubleKind.DISK_MAYBE_EMPTY) {
+            // A chunk loses its port to the disk that replaces it.
+            return isRecent && chunks.port(chunk) != 0;
         }
         if (fault.kind == TroubleKind.CAPACITY_UNLICENSED) {
             // A later keepalive without changes is not logged, and so does not clear the fault.

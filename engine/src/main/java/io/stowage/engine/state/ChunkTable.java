@@ -14,7 +14,7 @@ import io.stowage.engine.table.TableMemory;
  *
  * <pre>
  *    0 ID                    4 node row + 1          8 pool row + 1         12 port
- *   14 admin state          15 health               16 isolation bits       17 tier bits and load-measured flag
+ *   14 admin state          15 health               16 isolation bits       17 tier bits and two flags
  *   18 claim: which process may send keepalives     20 when LOST was last postponed, s of active time
  *   24 incarnation                                  32 last keepalive, ms of log time
  *   40 last keepalive, ms of active time            48 log position of the last logged keepalive
@@ -37,6 +37,11 @@ public final class ChunkTable extends RowTable {
 
     /** The flag for {@link #isLoadMeasured}, stored in the tiers byte. */
     private static final int LOAD_MEASURED_BIT = 0x40;
+
+    /** The flag for {@link #isIdSettled}, stored in the tiers byte. */
+    private static final int ID_SETTLED_BIT = 0x20;
+
+    private static final int FLAG_BITS = LOAD_MEASURED_BIT | ID_SETTLED_BIT;
 
     private static final int ID = 0;
     private static final int NODE = ID + Integer.BYTES;
@@ -223,11 +228,11 @@ public final class ChunkTable extends RowTable {
 
     /** Returns a mask with one bit for each tier that the chunk offers. */
     public int tiers(final int row) {
-        return buffer.getByte(offset(row) + TIERS) & ~LOAD_MEASURED_BIT;
+        return buffer.getByte(offset(row) + TIERS) & ~FLAG_BITS;
     }
 
     public void tiers(final int row, final int bits) {
-        buffer.putByte(offset(row) + TIERS, (byte) (bits | (isLoadMeasured(row) ? LOAD_MEASURED_BIT : 0)));
+        buffer.putByte(offset(row) + TIERS, (byte) (bits | (buffer.getByte(offset(row) + TIERS) & FLAG_BITS)));
     }
 
     /**
@@ -238,7 +243,24 @@ public final class ChunkTable extends RowTable {
     }
 
     public void loadMeasured(final int row, final boolean isMeasured) {
-        buffer.putByte(offset(row) + TIERS, (byte) (tiers(row) | (isMeasured ? LOAD_MEASURED_BIT : 0)));
+        flag(row, LOAD_MEASURED_BIT, isMeasured);
+    }
+
+    /**
+     * Returns whether the chunk needs no finding even if it is not {@linkplain Claim claimed}: its daemon stores the ID
+     * by other means or has waived that, or an operator's tool created it. Always false below feature level 9.
+     */
+    public boolean isIdSettled(final int row) {
+        return (buffer.getByte(offset(row) + TIERS) & ID_SETTLED_BIT) != 0;
+    }
+
+    public void idSettled(final int row, final boolean isSettled) {
+        flag(row, ID_SETTLED_BIT, isSettled);
+    }
+
+    private void flag(final int row, final int bit, final boolean isSet) {
+        final int others = buffer.getByte(offset(row) + TIERS) & ~bit;
+        buffer.putByte(offset(row) + TIERS, (byte) (isSet ? others | bit : others));
     }
 
     /** Returns the incarnation (restart counter) in the chunk's last keepalive, or 0 if it has sent none. */

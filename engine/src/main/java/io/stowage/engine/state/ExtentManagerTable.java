@@ -11,6 +11,7 @@ import io.stowage.engine.table.TableMemory;
  * <pre>
  *    0 first space row + 1; in a free row, the next free row + 1     4 ID, or 0 in a free row
  *    8 space row count       12 1 if a report is required           13 1 if its report predates a restore
+ *   14 from feature level 9 on: its {@link Protection}
  *   16 incarnation           24 version of the last report          32 last seen, ms
  *   40 capability bits       48 reported bytes                      56 reserved bytes
  *   64 newest session        72 the slots, 48 bytes each:
@@ -42,6 +43,7 @@ public final class ExtentManagerTable extends RowTable {
     private static final int SPACE_ROWS = ID + Integer.BYTES;
     private static final int OWES_REPORT = SPACE_ROWS + Integer.BYTES;
     private static final int OUTDATED = OWES_REPORT + Byte.BYTES;
+    private static final int PROTECTION = OUTDATED + Byte.BYTES;
     private static final int INCARNATION = OWES_REPORT + Integer.BYTES;
     private static final int LAST_VERSION = INCARNATION + Long.BYTES;
     private static final int LAST_SEEN = LAST_VERSION + Long.BYTES;
@@ -469,6 +471,14 @@ public final class ExtentManagerTable extends RowTable {
 
     public void outdated(final int row, final boolean isOutdated) {
         buffer.putByte(offset(row) + OUTDATED, (byte) (isOutdated ? 1 : 0));
+    }
+
+    public Protection protection(final int row) {
+        return Protection.of(buffer.getByte(offset(row) + PROTECTION));
+    }
+
+    public void protection(final int row, final Protection protection) {
+        buffer.putByte(offset(row) + PROTECTION, (byte) protection.ordinal());
     }
 
     public long session(final int row) {

@@ -154,6 +154,8 @@ public final class FeatureLevel {
      *   <li>A stop check is refused if extents would fall below their write quorum.
      *   <li>Maintenance starts only after a stop check, and has a deadline.
      *   <li>Each chunk's boot ID is recorded.
+     *   <li>A new extent manager needs a table identity and fencing, and a new daemon a stored ID, unless it waives them.
+     *   <li>A disk that is only possibly empty does not displace a chunk with segments.
      * </ul>
      */
     public static final int V0_9 = 9;

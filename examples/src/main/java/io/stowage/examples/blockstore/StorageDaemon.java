@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.stowage.agent.ChunkDirectory;
 import io.stowage.client.ChunkClient;
 import io.stowage.client.StowageException;
+import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.Tier;
@@ -43,7 +44,9 @@ public final class StorageDaemon implements AutoCloseable {
                 .registration(ChunkRegistration.of(args[4], args[5], port)
                         .withLocation("zone-1", rack)
                         .withPool(pool))
-                .directory(directory));
+                .directory(directory)
+                // awaitDisk has checked the mount, and all segments are files here.
+                .emptyDisk(ChunkIdentity.holdsNoData(directory)));
         chunk = client.chunk();
         http = Http.serve(args[5], port, new SegmentRequests(client, disk));
         // Only now is it certain that no old daemon still serves this disk.

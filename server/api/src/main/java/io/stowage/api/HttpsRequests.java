@@ -54,7 +54,7 @@ final class HttpsRequests {
             final RequestQuota.Permit permit,
             final long sentAfterNs) {
         try {
-            final RequestLine line = head.line(body);
+            final RequestLine line = head.line(body).requiringSafeguards();
             final SessionKey sessionKey =
                     SessionKey.of(client, roles.contains(line.role()) ? line.role() : roles.getFirst(), line);
             final boolean isQuery = Templates.isQuery(line.templateId());

@@ -64,7 +64,7 @@ class HttpsClusterTest {
                     client,
                     HttpsTestServer.bearer(secrets, Role.OPERATOR),
                     HttpsTestServer.bearer(secrets, Role.CHUNK));
-            client.post("{\"command\":\"connectEm\",\"em\":1}", manager);
+            client.post("{\"command\":\"connectEm\",\"em\":1,\"tableIdentity\":\"WAIVED\"}", manager);
             client.post(RESERVE, manager);
             assertThat(client.post(FREE, manager, "Idempotency-Key: k").statusAndResult())
                     .isEqualTo("200 OK");

@@ -674,7 +674,9 @@ class HttpsListenerTest {
     void shouldCloseIdleSessionsAndThreadsAndReconnect() {
         setLimits(32, 1 << 20, 16, SHORT, LONG);
         final RawHttpsClient client = connect();
-        client.post("{\"command\":\"connectEm\",\"em\":17,\"incarnation\":3,\"capabilities\":6}", manager);
+        client.post(
+                "{\"command\":\"connectEm\",\"em\":17,\"incarnation\":3,\"capabilities\":6,\"tableIdentity\":\"WAIVED\"}",
+                manager);
         final String line = reserve(17, 1, 1).replace("\"em\"", "\"incarnation\":3,\"em\"");
 
         await(() -> Thread.getAllStackTraces().keySet().stream()
@@ -905,7 +907,8 @@ class HttpsListenerTest {
     }
 
     private static String connectEm(final int em, final int incarnation) {
-        return "{\"command\":\"connectEm\",\"em\":%d,\"incarnation\":%d}".formatted(em, incarnation);
+        return "{\"command\":\"connectEm\",\"em\":%d,\"incarnation\":%d,\"tableIdentity\":\"WAIVED\"}"
+                .formatted(em, incarnation);
     }
 
     private static String reserve(final int em, final int version, final int extents) {

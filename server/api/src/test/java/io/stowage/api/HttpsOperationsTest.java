@@ -67,11 +67,14 @@ class HttpsOperationsTest {
         try (RawHttpsClient client = connect()) {
             HttpsTestServer.registerThreeNodes(client, operator, agent);
             for (int port = 1; port <= MANY_CHUNKS; port++) {
-                client.postTo("/v1/registerChunk", "{\"ip\":\"10.0.0.4\",\"port\":" + port + "}", agent);
+                client.postTo(
+                        "/v1/registerChunk",
+                        "{\"ip\":\"10.0.0.4\",\"port\":" + port + ",\"storedId\":\"WAIVED\"}",
+                        agent);
             }
         }
         HttpsTestServer.await(() -> get("/v1/stopLock", operator).status() == 200);
-        succeed("connectEm", "{'em':1}", manager);
+        succeed("connectEm", "{'em':1,'tableIdentity':'WAIVED'}", manager);
     }
 
     @AfterAll
@@ -158,8 +161,45 @@ class HttpsOperationsTest {
     }
 
     @Test
+    void shouldRefuseANewClientThatLeavesItsSafeguardsOut() {
+        assertThat(post("connectEm", "{'em':30}", manager).statusAndMessage())
+                .startsWith("400 the extent table has no identity");
+        final String identified = "{'em':30,'tableState':'EMPTY','tableVersion':1";
+        for (final String fencing : List.of("}", ",'fencing':'NOT_STATED'}")) {
+            assertThat(post("connectEm", identified + fencing, manager).statusAndMessage())
+                    .startsWith("400 the disks are not fenced");
+        }
+        for (final String credentials : List.of(agent, operator)) {
+            assertThat(post("registerChunk", "{'ip':'10.0.0.2','port':7100}", credentials)
+                            .statusAndMessage())
+                    .startsWith("400 the chunk's id is not stored");
+        }
+
+        succeed("connectEm", identified + ",'fencing':'PRESENT'}", manager);
+        succeed("removeEm", "{'em':30}", operator);
+    }
+
+    @Test
+    void shouldRefuseADiskThatDoesNotSayWhetherItHasTheSegmentsAtItsAddress() {
+        succeed("connectEm", "{'em':31,'tableIdentity':'WAIVED'}", manager);
+        succeed(
+                "reportSpace",
+                "{'em':31,'version':1,'rows':[{'chunk':1,'tier':'CAPACITY','provision':'THICK','segments':1,'bytes':4096}]}",
+                manager);
+        succeed("connectEm", "{'em':31}", manager);
+
+        final Response refused =
+                post("registerChunk", "{'ip':'10.0.0.1','port':10201,'keepsId':true,'incarnation':2}", agent);
+
+        assertThat(refused.statusAndMessage()).startsWith("409 the disk has no id, but chunk 1 ");
+        assertThat(get("/v1/troubles", operator).json().findValuesAsString("reason"))
+                .contains("NO_TABLE_IDENTITY", "DISK_MAYBE_EMPTY");
+        succeed("removeEm", "{'em':31}", operator);
+    }
+
+    @Test
     void shouldDeliverALostChunkToAWaitingPollAndListIt() {
-        final int chunk = succeed("registerChunk", "{'ip':'10.0.0.1','port':2}", agent)
+        final int chunk = succeed("registerChunk", "{'ip':'10.0.0.1','port':2,'storedId':'WAIVED'}", agent)
                 .get("chunk")
                 .intValue();
         final String cursor = cursor();
@@ -184,7 +224,7 @@ class HttpsOperationsTest {
 
     @Test
     void shouldGiveEachRoleItsOwnEvents() {
-        succeed("connectEm", "{'em':2}", manager);
+        succeed("connectEm", "{'em':2,'tableIdentity':'WAIVED'}", manager);
         final String cursor = cursor();
 
         succeed("moveNode", "{'node':3,'zone':'z1','rack':'other'}", operator);

@@ -152,7 +152,7 @@ final class HttpsTestServer implements AutoCloseable {
         for (int n = 1; n <= 3; n++) {
             """
             {"command":"registerNode","name":"n@","dataIp":"10.0.0.@","zone":"z1","rack":"r@"}
-            {"command":"registerChunk","ip":"10.0.0.@","port":10201}
+            {"command":"registerChunk","ip":"10.0.0.@","port":10201,"storedId":"WAIVED"}
             {"command":"keepAlive","chunk":@,"fence":"none","tiers":{"CAPACITY":{"total":1099511627776}}}
             """.replace("@", Integer.toString(n)).lines().forEach(line ->
                     assertThat(client.post(line, agent).statusAndMessage()).startsWith("200"));

@@ -12,6 +12,7 @@ import io.stowage.client.blocking.internal.SelectedQueries;
 import io.stowage.client.blocking.internal.SurvivalSpaceRow;
 import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.client.blocking.internal.UsableRoomRow;
+import io.stowage.codecs.Reason;
 import io.stowage.codecs.Selection;
 import io.stowage.codecs.TroubleKind;
 import java.util.LinkedHashMap;
@@ -62,7 +63,8 @@ final class FleetExcerpt {
     /** Returns the ID of the chunk that a fault names, or 0. */
     private static int chunkOf(final TroubleRow fault) {
         return switch (fault.kind()) {
-            case DISK_GONE, REGISTRATION_REFUSED, CAPACITY_UNLICENSED -> fault.subject();
+            case DISK_GONE, DISK_MAYBE_EMPTY, REGISTRATION_REFUSED, CAPACITY_UNLICENSED -> fault.subject();
+            case SAFEGUARD_MISSING -> fault.reason() == Reason.NO_STORED_ID ? fault.subject() : 0;
             case DISK_FAULT -> (int) fault.found();
             default -> 0;
         };

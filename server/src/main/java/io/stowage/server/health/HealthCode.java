@@ -119,6 +119,10 @@ public enum HealthCode {
             "A disk is refused because it has the id of a chunk that is running at another address, or on another machine with the same address.",
             "a disk that was just moved is accepted once its old address times out. Otherwise take the refused disk out of its daemon's configuration, and keep its files: they may be the only copy. See docs/operating/node-addresses.md",
             Level.WARN),
+    DISK_MAYBE_EMPTY(
+            "A disk without an id is refused, because it [may hold the segments](../coding/storage-daemon.md#replace-a-disk) of the chunk at its address. Its daemon keeps trying.",
+            "check that the chunk's disk is mounted, and restart its daemon. If the disk was replaced, 'stowage chunk declare-lost CHUNK'",
+            Level.WARN),
     DISK_UNRESPONSIVE(
             "Reads or writes do not complete. The chunks receive no new data; one that cannot be read is declared lost after `RECOVER_DELAY_MS`.",
             "check the kernel log, the cable and the controller, and whether the file system is frozen; the chunk returns automatically. Otherwise 'stowage chunk replace CHUNK'",
@@ -293,6 +297,10 @@ public enum HealthCode {
     SEGMENTS_UNKNOWN(
             "Disks hold segments that are not in their extent manager's table: written under another chunk id, or newer than the table. They are not deleted, and [block removals and stop checks](../operating/table-recovery.md#unexplained-segments).",
             "if the table was restored, look for a newer one; if the disk got a new id, see docs/operating/backup.md; once nothing is missing, delete them by hand",
+            Level.WARN),
+    SAFEGUARD_MISSING(
+            "Extent managers with segments have no table identity or no fencing, or daemons do not store their chunk's ID. They stay admitted, but a wrong table, a second process or an empty disk can destroy data.",
+            "add the missing safeguard to the program, or waive it there, and restart it; see docs/coding/interfaces.md",
             Level.WARN),
     TABLE_REFUSED(
             "An extent manager was started with an [outdated, foreign or empty table](../operating/table-recovery.md#a-start-is-refused), and refused. Nothing was changed.",

@@ -34,6 +34,7 @@ final class SegmentFindings {
         add(findings, seen, TroubleKind.COPIES_FAILING, HealthCode.COPIES_FAILING, " whose copies keep failing");
         ApplicationFindings.add(findings, seen.faults());
         TableFindings.add(findings, seen.faults());
+        SafeguardFindings.add(findings, seen);
     }
 
     private static void add(

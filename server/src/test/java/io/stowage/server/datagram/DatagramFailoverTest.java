@@ -29,6 +29,7 @@ class DatagramFailoverTest implements ChunkListener {
     private int acks;
     private int followerReplies;
     private final ChunkClient chunk = ChunkClient.asyncConnect(new ChunkClient.Context()
+            .withoutStoredId()
             .session(new SessionContext()
                     .channel("datagram:" + leader.endpoint() + "," + follower.endpoint())
                     .secretSupplier(DatagramListenerFixture.SECRET::clone)

@@ -170,6 +170,7 @@ class DelayedRepliesTest {
 
     private ChunkClient client(final SessionContext session) {
         return ChunkClient.asyncConnect(new ChunkClient.Context()
+                .withoutStoredId()
                 .session(session.channel("datagram:" + follower.endpoint() + "," + leader.endpoint())
                         .secretSupplier(DatagramListenerFixture.SECRET::clone)
                         .incarnation(1)

@@ -272,6 +272,7 @@ class StandbyConnectionsTest {
                 .collect(Collectors.joining(",", "tls:", ""));
         for (int i = 0; i < CHUNKS; i++) {
             chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                    .withoutStoredId()
                     .session(new SessionContext()
                             .channel(channel)
                             .tls(node)

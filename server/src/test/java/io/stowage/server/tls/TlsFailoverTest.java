@@ -52,6 +52,7 @@ class TlsFailoverTest {
             final TlsConnector node = new TlsConnector(new TlsFiles(authority.ca(), null, null));
             for (int i = 0; i < CHUNKS; i++) {
                 chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                        .withoutStoredId()
                         .session(new SessionContext()
                                 .channel("tls:localhost:" + leader.listener.port() + ",localhost:"
                                         + follower.listener.port())
@@ -106,6 +107,7 @@ class TlsFailoverTest {
                     .nanoClock(() -> nowNs)
                     .errorHandler(error -> errors.add(error.toString()));
             chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                    .withoutStoredId()
                     .session(sessions.get())
                     .registration(ChunkRegistration.of("n1", "10.0.0.1", 10_201))));
             await(() -> member.listener.connectionCount() == 1);
@@ -170,6 +172,7 @@ class TlsFailoverTest {
             // given: a keepalive waits in a queue that is full
             final TlsConnector node = new TlsConnector(new TlsFiles(authority.ca(), null, null));
             final Runnable addChunk = () -> chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                    .withoutStoredId()
                     .session(new SessionContext()
                             .channel("tls:localhost:" + leader.listener.port())
                             .tls(node)

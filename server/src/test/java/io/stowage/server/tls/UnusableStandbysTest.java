@@ -267,6 +267,7 @@ class UnusableStandbysTest {
         }
         while (role == Role.CHUNK && chunks.size() < CHUNKS) {
             chunks.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                    .withoutStoredId()
                     .session(session(connector).incarnation(1))
                     .registration(ChunkRegistration.of("n1", "10.0.0.1", 10_201 + chunks.size()))));
         }

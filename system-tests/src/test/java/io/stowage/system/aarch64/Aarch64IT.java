@@ -178,6 +178,7 @@ class Aarch64IT {
 
     private static ChunkClient.Context chunk(final EmulatedServer server, final int node) {
         return new ChunkClient.Context()
+                .withoutStoredId()
                 .session(server.session("agent", Role.CHUNK).incarnation(1))
                 .registration(new ChunkRegistration(
                         "node-" + node, "127.0.1." + node, "zone-1", "rack-" + node, "", 10_201, "", 0, 0))

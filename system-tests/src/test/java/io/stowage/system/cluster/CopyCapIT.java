@@ -72,6 +72,7 @@ class CopyCapIT implements ExtentListener {
             source = operator.chunks().stream().mapToInt(ChunkRow::chunk).min().orElseThrow();
         }
         client = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(clients.session(members.channel(), Role.EXTENT_MANAGER)
                         .senderId(1)
                         .incarnation(1))

@@ -162,6 +162,7 @@ public final class ManySessions {
         Chunk(final FaultClients clients, final String channel, final int index) {
             final int node = index / CHUNKS_PER_NODE;
             client = ChunkClient.asyncConnect(new ChunkClient.Context()
+                    .withoutStoredId()
                     .session(clients.session(channel, Role.CHUNK)
                             .incarnation(1)
                             .errorHandler(error -> lastError = String.valueOf(error.getMessage())))

@@ -58,6 +58,7 @@ final class Rack {
         final int rack = index / CHUNKS;
         final int node = index % CHUNKS / CHUNKS_PER_NODE;
         return new ChunkClient.Context()
+                .withoutStoredId()
                 .session(new SessionContext()
                         .channel(channel)
                         .secretSupplier(secret::clone)

@@ -68,6 +68,7 @@ final class RebuildingExtentManager implements ExtentListener, AutoCloseable {
         this.victimChunks = victimChunks;
         this.copyNs = copyNs;
         client = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(session)
                 .settings(new ExtentSettings().reportIntervalNs(REPORT_INTERVAL_NS))
                 .listener(this));

@@ -45,6 +45,7 @@ final class Workload implements ExtentTable, Disks, AutoCloseable {
     Workload(final ConsoleFixture fixture) {
         keeper = ExtentKeeper.connect(new ExtentKeeper.Context(
                         fixture.session(Role.EXTENT_MANAGER).senderId(7).incarnation(1), this, this)
+                .withoutTableIdentity()
                 .settings(new ExtentSettings().reportIntervalNs(TimeUnit.SECONDS.toNanos(2)))
                 .maxCopies(256));
         running = CompletableFuture.runAsync(

@@ -308,6 +308,7 @@ class CppClientIT {
 
     private ChunkClient otherNode(final String server, final Path data, final int node, final int port) {
         final ChunkClient client = ChunkClient.connect(new ChunkClient.Context()
+                .withoutStoredId()
                 .session(new SessionContext()
                         .channel("datagram:" + server)
                         .secretsFile(data.resolve("secrets"))

@@ -359,6 +359,7 @@ class CppExtentManagerIT {
         Disks(final String server, final Path secrets) {
             for (int node = 1; node <= CHUNKS; node++) {
                 clients.add(ChunkClient.asyncConnect(new ChunkClient.Context()
+                        .withoutStoredId()
                         .session(new SessionContext()
                                 .channel("datagram:" + server)
                                 .secretsFile(secrets)

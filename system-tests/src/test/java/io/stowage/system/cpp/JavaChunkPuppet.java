@@ -21,6 +21,7 @@ import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.Safeguard;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.IpAddresses;
 import java.util.stream.LongStream;
@@ -82,6 +83,7 @@ final class JavaChunkPuppet implements Puppet, ChunkListener, FrameSink {
         final ChunkProtocol protocol =
                 ChunkProtocol.create(ChunkSettings.DEFAULTS, registration, identity, this::measure, this);
         protocol.bootId(BootId.ofKernel());
+        protocol.storedId(Safeguard.WAIVED);
         if (hasDirectory) {
             protocol.register();
         }

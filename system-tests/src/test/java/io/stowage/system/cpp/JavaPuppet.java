@@ -16,6 +16,7 @@ import io.stowage.client.space.Reposition;
 import io.stowage.client.space.ReserveAction;
 import io.stowage.client.space.ReserveRequest;
 import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.Safeguards;
 import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.ChunksReplyDecoder;
 import io.stowage.codecs.CommandKind;
@@ -122,6 +123,7 @@ final class JavaPuppet implements Puppet {
             final int maxCopies = arguments.nextInt();
             protocol = ManagerProtocol.create(
                     settings.capabilities(arguments.next()), new ExtentLedger(64), identity, this);
+            protocol.safeguards(Safeguards.WAIVED);
             wantsPoolModes = arguments.next() != 0;
             spread = new JavaSpreadPuppet(protocol, listener);
             if (maxCopies != 0) {

@@ -115,6 +115,7 @@ public final class FaultClients implements AutoCloseable {
         incarnation++;
         chunks = new BackgroundChunks(IntStream.rangeClosed(1, CHUNKS)
                 .mapToObj(i -> new ChunkClient.Context()
+                        .withoutStoredId()
                         .session(session(channel, Role.CHUNK).incarnation(incarnation))
                         .registration(new ChunkRegistration(
                                 "node-" + i, "10.0.0." + i, "zone-1", "rack-" + i, "", FIRST_PORT, "", 0, 0))

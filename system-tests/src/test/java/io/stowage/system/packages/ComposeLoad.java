@@ -100,6 +100,7 @@ final class ComposeLoad {
 
     private static ChunkClient.Context chunk(final int node) {
         return new ChunkClient.Context()
+                .withoutStoredId()
                 .session(session("agent", Role.CHUNK).incarnation(1))
                 .registration(new ChunkRegistration(
                         "node-" + node, "127.0.1." + node, "zone-1", "rack-" + node, "", 10_201, "", 0, 0))

@@ -233,7 +233,9 @@ public final class ExtentManagerTrial implements AutoCloseable {
                     Role.CHUNK,
                     "{'command':'registerNode','name':'n%d','dataIp':'10.0.0.%<d','zone':'z','rack':'r0'}"
                             .formatted(n));
-            send(Role.CHUNK, "{'command':'registerChunk','ip':'10.0.0.%d','port':10201}".formatted(n));
+            send(
+                    Role.CHUNK,
+                    "{'command':'registerChunk','ip':'10.0.0.%d','port':10201,'storedId':'WAIVED'}".formatted(n));
             send(
                     Role.CHUNK,
                     "{'command':'keepAlive','chunk':%d,'fence':-1,'tiers':{'CAPACITY':{'total':%d}}}"

@@ -66,8 +66,9 @@ class PrefetchIT {
                     .secretsFile(cluster.secrets())
                     .senderId(7)
                     .incarnation(1);
-            try (ExtentKeeper keeper = ExtentKeeper.asyncConnect(
-                            new ExtentKeeper.Context(session, store, store).prefetch(64, 1L << 30));
+            try (ExtentKeeper keeper = ExtentKeeper.asyncConnect(new ExtentKeeper.Context(session, store, store)
+                            .withoutTableIdentity()
+                            .prefetch(64, 1L << 30));
                     thread) {
                 keeper.prefetch(ExtentPolicy.of(KIND));
                 final var _ = thread.scheduleWithFixedDelay(keeper::poll, 0, 3, TimeUnit.MILLISECONDS);

@@ -128,6 +128,7 @@ class ServiceManagerIT {
             }
         };
         ExtentManagerClient.connect(new ExtentManagerClient.Context()
+                        .withoutTableIdentity()
                         .session(session(fleet, Role.EXTENT_MANAGER).senderId(7).incarnation(1))
                         .listener(listener))
                 .close();

@@ -30,6 +30,7 @@ final class SimulatedChunk implements AutoCloseable {
         this.capacityBytes = capacityBytes;
         this.performanceBytes = performanceBytes;
         client = ChunkClient.asyncConnect(new ChunkClient.Context()
+                .withoutStoredId()
                 .session(session)
                 .settings(settings)
                 .registration(registration)

@@ -52,6 +52,7 @@ final class SimulatedEm implements AutoCloseable {
         this.figures = figures;
         random = new SplittableRandom(seed);
         client = ExtentManagerClient.asyncConnect(new ExtentManagerClient.Context()
+                .withoutTableIdentity()
                 .session(session)
                 .settings(new ExtentSettings().reportIntervalNs(REPORT_INTERVAL_NS))
                 .listener(new Listener()));

@@ -12,6 +12,7 @@ import io.stowage.client.internal.frame.Refusal;
 import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Safeguard;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,15 @@ public interface ChunkProtocol {
      * has segments or reservations. Call it before the first registration.
      */
     void emptyDisk();
+
+    /**
+     * Like {@link #emptyDisk}, for a disk that only looks empty. From feature level 9 on, it is refused while it may be
+     * the disk of the chunk at its address.
+     */
+    void maybeEmptyDisk();
+
+    /** Sets what the registration states unless {@link #register} or {@link #storesId} says that the id is stored. */
+    void storedId(Safeguard stated);
 
     /**
      * Makes the client stop if its next successful registration returns a different chunk id. Call it when the chunk's

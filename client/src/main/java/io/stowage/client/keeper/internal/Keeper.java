@@ -21,6 +21,7 @@ import io.stowage.client.keeper.internal.calls.TableUnavailableException;
 import io.stowage.client.keeper.internal.replicas.ReplicaLink;
 import io.stowage.client.space.ExtentLedger;
 import io.stowage.client.space.internal.ManagerProtocol;
+import io.stowage.client.space.internal.Safeguards;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -65,6 +66,11 @@ public final class Keeper {
         }
         loop = new KeeperLoop(parts);
         events = new ServerEvents(parts);
+    }
+
+    /** Returns what to state to the server, given the application's waivers. */
+    public Safeguards safeguards(final Safeguards declared) {
+        return declared.found(parts.proof.hasIdentity(), parts.fencing.isUsed());
     }
 
     /** Returns the listener to give to the protocol. */

@@ -80,6 +80,9 @@ public interface ManagerProtocol extends ExtentProtocol {
         return SpaceAccess.INSTANCE.newProtocol(settings, ledger, identity, listener);
     }
 
+    /** Sets what each connection states about the table identity and fencing; nothing by default. */
+    void safeguards(Safeguards stated);
+
     /** Returns the whole protocol of a client. */
     static ManagerProtocol of(final ExtentProtocol protocol) {
         return (ManagerProtocol) protocol;

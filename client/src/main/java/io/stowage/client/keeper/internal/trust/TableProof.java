@@ -118,7 +118,7 @@ public final class TableProof {
         return new TableIdentity(sender, id, TableVersions.of(Math.max(minChanges, changes + 1), random.getAsLong()));
     }
 
-    boolean hasIdentity() {
+    public boolean hasIdentity() {
         return saved != null;
     }
 
