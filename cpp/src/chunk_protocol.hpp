@@ -1,7 +1,7 @@
 #pragma once
 
 #include "boot_id.hpp"
-#include "chunk_frames.hpp"
+#include "disk_statement.hpp"
 #include "frame.hpp"
 
 #include <stowage/chunk_client.hpp>
