@@ -240,6 +240,7 @@ private:
 
     void spread(const std::string &word, Arguments &given) {
         if (word == "reportSpread") {
+            index_.writeQuorum(given.as<std::size_t>());
             reportSpread(index_, [](std::uint32_t chunk) { return callBack("verified", chunk).next() != 0; });
             chunkListing().subscribe({onListedChunk, [](const auto &ids) { callBack("listed", ids.size()); },
                                       [](const ChunkStatus &now) { callBack("listedState", now.chunk, now.isolation); }});

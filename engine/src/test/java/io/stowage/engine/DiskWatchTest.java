@@ -515,6 +515,9 @@ class DiskWatchTest {
         assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS - 150)))
                 .isTrue();
         assertThat(isUnlogged(disk -> disk.diskLatencyMicros(3 * FAST_MICROS))).isFalse();
+        assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS).bootId(7)))
+                .as("the first boot ID after the level has risen")
+                .isFalse();
         assertThat(isUnlogged(disk -> disk.diskLatencyMicros(FAST_MICROS).diskWarnings(SPARE_LOW)))
                 .isFalse();
     }

@@ -199,7 +199,8 @@ final class ExtentManagerHistory implements Puppet, LocalEngine.Observer, AutoCl
                 "start",
                 Numbers.join(Numbers.of(EM, incarnation), sizes, features, Numbers.of(MAX_FRAME_LENGTH, 1, 2)));
         if (isModern) {
-            callAndRecord("reportSpread");
+            // The argument is the write quorum.
+            callAndRecord("reportSpread", (sizes[0] + incarnation) % 4);
         }
         table.onStart();
     }

@@ -22,6 +22,7 @@ final class JavaSpreadPuppet implements ChunkListing.Listener {
     void dispatch(final String name, final Numbers arguments) {
         switch (name) {
             case "reportSpread" -> {
+                index.writeQuorum(arguments.nextInt());
                 protocol.reportSpread(index, chunk -> listener.call("verified", chunk)[0] != 0);
                 protocol.chunkListing().subscribe(this);
             }

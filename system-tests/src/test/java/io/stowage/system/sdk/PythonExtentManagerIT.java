@@ -42,6 +42,9 @@ class PythonExtentManagerIT {
             final int first = trial.loseChunk();
             trial.correctRacks();
             assertThat(mayStop(trial, 2, "[3,6,9]")).as("one rack").isEqualTo("YES");
+            assertThat(mayStop(trial, 3, "[2,5,8,3,6,9]"))
+                    .as("two racks leave no write quorum")
+                    .isEqualTo("NO");
             // Restart the example, which continues with its saved table.
             trial.start(example);
             trial.drain();
