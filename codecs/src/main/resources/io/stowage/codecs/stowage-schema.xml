@@ -267,6 +267,8 @@
       <validValue name="BLOCKS_DAMAGED" sinceVersion="9" description="Within the last day, an extent manager has found damaged blocks; found: in how many replicas, expected: the chunk with the most">46</validValue>
       <validValue name="SAFEGUARD_MISSING" sinceVersion="9" description="A registered extent manager or chunk lacks the safeguard that the reason names. Found: how many extent managers, or how many chunks, lack one; only the first few are listed">47</validValue>
       <validValue name="DISK_MAYBE_EMPTY" sinceVersion="9" description="A possibly empty disk is refused at this chunk's address. Expected and found: as for the reason of that name">48</validValue>
+      <validValue name="LOCATION_UNKNOWN" sinceVersion="9" description="A node's zone or rack is not known, and could be one of several. Subject: the node; found: how many such nodes there are; text: its name">110</validValue>
+      <validValue name="LOCATION_DIFFERS" sinceVersion="9" description="A node's daemon reported another location than the node has. Subject: the node; found: how many such nodes there are; text: the reported location, or empty for none">111</validValue>
       <validValue name="STORAGE_DAMAGED" sinceVersion="6" description="A member has found damage in its log, snapshots or their indexes. Subject: the member id">80</validValue>
     </enum>
     <enum name="ApplicationCall" encodingType="uint8" sinceVersion="5" description="A call from an extent manager to its table, its storage daemons or a listener">
@@ -1140,6 +1142,7 @@
     <field name="value" id="2" type="int64" description="New value, in the unit of the key"/>
     <field name="key" id="3" type="ConfigKey" description="Key"/>
     <field name="reset" id="4" type="BooleanType" presence="optional" sinceVersion="9" description="If the value is the default, the setting counts as not set, and takes the default of a later feature level"/>
+    <field name="untilEnoughNodes" id="10" type="BooleanType" presence="optional" sinceVersion="9" description="Only with MIN_SPREAD = CHUNK: return to NODE once there are enough nodes"/>
   </sbe:message>
 
   <sbe:message name="LeaveOutOfBalance" id="87" sinceVersion="3" description="Excludes a chunk from balance, as source and as destination. New data, rebuilds and drains may still use it">
@@ -2124,6 +2127,7 @@
       <field name="survivalRule" id="28" type="SurvivalRule" presence="optional" sinceVersion="8" description="SURVIVE_LOSS_OF in this pool"/>
       <field name="ruleUnmet" id="29" type="uint32" presence="optional" sinceVersion="8" description="Extents that are known not to meet that rule, by where their current segments are"/>
       <field name="ruleUnknown" id="30" type="uint32" presence="optional" sinceVersion="8" description="Further extents that may not meet it, because they may be degraded and their extent manager does not count ruleUnmet"/>
+      <field name="unlocatedNodes" id="31" type="uint32" presence="optional" sinceVersion="9" description="Nodes with data here whose zone or rack is not known. If there are any, all extents count as surviving no rack or zone failure"/>
     </group>
   </sbe:message>
 
