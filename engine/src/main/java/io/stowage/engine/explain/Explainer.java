@@ -151,7 +151,7 @@ public final class Explainer implements PlacementTrace, ReplySink {
 
     @Override
     public void onStep(final int scope, final int group, final int level, final long weight) {
-        steps.add(new Step(scope, group, level, weight));
+        steps.add(new Step(scope, group, level, weight, placement.guard().level()));
     }
 
     @Override

@@ -255,8 +255,10 @@ public record Explanation(
      * @param level the {@link io.stowage.engine.candidate.TopologyOrder} level at which the segment would have a
      *     failure domain to itself.
      * @param weight the candidates' weight for random draws, or 0 if there were none.
+     * @param guardedLevel the level of the domains that {@link io.stowage.engine.placement.SpreadGuard} closed to the
+     *     segment; negative if it closed none.
      */
-    public record Step(int scope, int group, int level, long weight) {}
+    public record Step(int scope, int group, int level, long weight, int guardedLevel) {}
 
     /**
      * Describes how one segment was placed.

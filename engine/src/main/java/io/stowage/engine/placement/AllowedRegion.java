@@ -34,6 +34,9 @@ final class AllowedRegion {
      */
     private @Nullable CriticalNodes critical;
 
+    /** The guard whose closed domains are excluded, or null. */
+    private @Nullable SpreadGuard guard;
+
     AllowedRegion(final Tables tables, final TopologyOrder order, final Region region, final DomainLimit survival) {
         cluster = tables.cluster;
         chunks = tables.chunks;
@@ -41,6 +44,11 @@ final class AllowedRegion {
         this.order = order;
         this.region = region;
         this.survival = survival;
+    }
+
+    /** Also excludes the domains that a guard closes, from the next change of the region on. */
+    void obey(final SpreadGuard spreadGuard) {
+        guard = spreadGuard;
     }
 
     /** Starts a request, allowing its whole pool except the excluded chunks. */
@@ -164,6 +172,9 @@ final class AllowedRegion {
             excludeAllBut(critical);
         }
         survival.restrict(region);
+        if (guard != null) {
+            guard.restrict(region);
+        }
     }
 
     /**

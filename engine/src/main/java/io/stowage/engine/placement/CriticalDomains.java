@@ -10,6 +10,7 @@ import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import io.stowage.engine.state.SpaceLimits;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
@@ -22,7 +23,8 @@ import java.util.Arrays;
  * segments. If the domain has no space to spare on its other hosts, the due segments must go to the large ones. An
  * extent that takes the due segments, or consists of due segments, leaves space for N - 1 more.
  *
- * <p>Due segments are enforced as late as possible, so that the usual preferences choose first.
+ * <p>Due segments are enforced as late as possible, so that the usual preferences choose first. Where the
+ * {@link SpreadGuard} could close their zone or rack by then, they come first instead.
  */
 final class CriticalDomains {
     /** By concavity, fewer than twice the width are due. A domain has at most twice as many listed hosts as are due. */
@@ -49,6 +51,9 @@ final class CriticalDomains {
     private int dueDomains;
     private int largeHosts;
     private int segmentsLeft;
+
+    /** The number of segments, counted from the last, that go where one is due as long as any is. */
+    private int dueFirst;
 
     /** The segments that are due in one domain. */
     private static final class Due {
@@ -163,10 +168,16 @@ final class CriticalDomains {
     /** Starts the extent's segments, with all that are due still to be placed. */
     void startAgain() {
         segmentsLeft = request.segments();
+        dueFirst = 0;
         for (int i = 0; i < dueDomains; i++) {
             dues[i].leftOnAnyHost = dues[i].onAnyHost;
             dues[i].leftOnLargeHosts = dues[i].onLargeHosts;
         }
+    }
+
+    /** Places the due segments before all others, except one for a preferred chunk. */
+    void placeDueFirst() {
+        dueFirst = request.segments() - (request.preferred() == RowTable.NONE ? 0 : 1);
     }
 
     void onPlaced(final int position) {
@@ -200,7 +211,7 @@ final class CriticalDomains {
         for (int i = 0; i < dueDomains; i++) {
             allDue += dues[i].leftOnAnyHost + dues[i].leftOnLargeHosts;
         }
-        final boolean allowsOnlyDue = allDue >= segmentsLeft;
+        final boolean allowsOnlyDue = allDue >= segmentsLeft || (allDue > 0 && segmentsLeft <= dueFirst);
         int gap = order.poolStart(request.pool());
         for (int i = 0; i < dueDomains; i++) {
             final Due due = dues[i];

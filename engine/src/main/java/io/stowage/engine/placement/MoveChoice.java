@@ -46,6 +46,7 @@ public final class MoveChoice {
     private final TopologyOrder order;
     private final EmptiestChunks emptiest;
     private final Placement placement;
+    private final SpreadGuard guard;
     private final IntPredicate hasSlot;
     private final Region whole;
     private final Region region;
@@ -79,6 +80,7 @@ public final class MoveChoice {
         order = index.order();
         emptiest = index.emptiest();
         this.placement = placement;
+        guard = placement.guard();
         this.hasSlot = hasSlot;
         whole = new Region(tables.cluster, index);
         region = new Region(tables.cluster, index);
@@ -145,7 +147,8 @@ public final class MoveChoice {
      * Returns the destination row for a move off chunk {@code from} that improves an extent's spread over failure
      * domains, or {@code NONE} if the move is refused or must wait. The destination must stay below the high-water
      * mark, and either be in a preferred zone that lacks its share, or improve the spread at the highest possible
-     * level. A move that brings the extent closer to the survival rule needs neither.
+     * level. A move that brings the extent closer to the survival rule needs neither. Nor does one out of a domain whose
+     * loss would destroy the extent, if there is no other destination.
      *
      * @param local the chunk on the volume's node, which is used if it qualifies, or {@link RowTable#NONE}.
      */
@@ -156,9 +159,11 @@ public final class MoveChoice {
             final int chunk = placement.next();
             return chunk == RowTable.NONE ? RowTable.NONE : withSlot(chunk);
         }
+        guard.decide();
         if (isZoneShort() && !isInZone(source)) {
             allowed.begin(request);
             allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
+            guard.restrict(whole);
             final int found = placeForSpread(local);
             if (found != RowTable.NONE || awaited != RowTable.NONE) {
                 return found;
@@ -174,7 +179,28 @@ public final class MoveChoice {
                 }
             }
         }
-        return refuse(Reason.SPREAD_NOT_IMPROVED);
+        return guard.allows(order.position(source)) ? refuse(Reason.SPREAD_NOT_IMPROVED) : leaveFatalDomain();
+    }
+
+    /**
+     * Returns the emptiest chunk, also above the high-water mark, that keeps the spread and is in a domain that the
+     * guard leaves open. Returns {@code NONE} if there is none, or it is busy with other copies.
+     */
+    private int leaveFatalDomain() {
+        allowKeepingSpread();
+        guard.restrict(whole);
+        int best = RowTable.NONE;
+        for (int at = whole.first(); at != RowTable.NONE; at = whole.next(at)) {
+            final int chunk = order.chunk(at);
+            if (!disks.isDegraded(chunk)
+                    && (best == RowTable.NONE || fill(chunk, 0) < fill(best, 0))
+                    && placement.takes(chunk)) {
+                best = chunk;
+            }
+        }
+        return best == RowTable.NONE
+                ? refuse(Reason.SPREAD_NOT_IMPROVED)
+                : withSlot(placement.place(best, TopologyOrder.NODE));
     }
 
     private int placeForSpread(final int local) {
@@ -226,7 +252,8 @@ public final class MoveChoice {
      * Returns the destination row for a segment that leaves the full chunk {@code from} to free space for a drain, or
      * {@code NONE} if the move is refused or must wait. The destination needs more free space than the source will have
      * without the segment, counting running moves as finished. Chunks rank by preserved spread, then disk health, then
-     * free space. Worse spread or a degraded disk is accepted only after a plan made no progress.
+     * free space. Worse spread or a degraded disk is accepted only after a plan made no progress, and a domain that the
+     * {@link SpreadGuard} closes comes last.
      */
     public int chooseToFreeSpace(final PlacementRequest newRequest, final int from) {
         begin(newRequest, from, MovePurpose.BALANCE);
@@ -235,10 +262,11 @@ public final class MoveChoice {
                 freeBytes(source) + loads.ofSegment(source, newRequest.spaceClass(), newRequest.segmentBytes());
         int best = RowTable.NONE;
         int bestFlaws = takesAny ? Integer.MAX_VALUE : 0;
+        guard.decide();
         for (int at = order.poolStart(newRequest.pool()); at < order.poolEnd(newRequest.pool()); at++) {
             final int chunk = order.chunk(at);
             if (freeBytes(chunk) > least && placement.takes(chunk)) {
-                final int flaws = (keepsSpread(chunk) ? 0 : 2) + (disks.isDegraded(chunk) ? 1 : 0);
+                final int flaws = (keepsSpread(chunk) ? 0 : guard.allows(at) ? 2 : 4) + (disks.isDegraded(chunk) ? 1 : 0);
                 if (flaws < bestFlaws
                         || (flaws == bestFlaws && (best == RowTable.NONE || freeBytes(chunk) > freeBytes(best)))) {
                     best = chunk;

@@ -28,7 +28,7 @@ import io.stowage.engine.table.RowTable;
  * "Balanced allocations with heterogenous bins", 2007). With d candidates, an empty chunk gets at most d times its fair
  * share.
  *
- * <p>The pool's survival rule comes before all preferences ({@link DomainLimit}).
+ * <p>The pool's survival rule ({@link DomainLimit}) and then the {@link SpreadGuard} come before all preferences.
  *
  * <p>A feasible request is never refused: the set of allowed chunks is exact, and because failure domains are strictly
  * nested, no feasible choice blocks a later segment. Randomness comes from the generator in the cluster table, so the
@@ -57,6 +57,7 @@ public final class Placement {
     private final Spread spread;
     private final CriticalNodes critical;
     private final DomainLimit survival;
+    private final SpreadGuard guard;
     private final ClusterTable cluster;
     private PlacementTrace trace = PlacementTrace.NONE;
     private PlacementRequest request = new PlacementRequest();
@@ -87,6 +88,8 @@ public final class Placement {
         plain = new PlainExtent(cluster, index, load);
         spread = new Spread(tables, order, region);
         critical = new CriticalNodes(tables, index);
+        guard = new SpreadGuard(tables, index, spread);
+        allowed.obey(guard);
     }
 
     /** Sets the listener that traces each decision. */
@@ -112,6 +115,7 @@ public final class Placement {
             critical.begin(newRequest, apart);
         }
         survival.begin(newRequest);
+        guard.begin(newRequest);
         allowed.begin(newRequest);
     }
 
@@ -155,9 +159,15 @@ public final class Placement {
         for (int i = 0; i < request.existingCount(); i++) {
             spread.add(request.existing(i));
         }
+        final boolean wasGuarded = guard.startAgain();
         allowed.startAgain();
         if (survival.applies()) {
             survival.startAgain();
+            if (survival.isPacked() && guard.mayCloseAbove(survival.level())) {
+                survival.critical().placeDueFirst();
+            }
+        }
+        if (survival.applies() || wasGuarded) {
             allowed.all();
         }
         lastPosition = RowTable.NONE;
@@ -232,8 +242,12 @@ public final class Placement {
         if (lastPosition != RowTable.NONE) {
             spread.add(order.chunk(lastPosition), lastPosition);
         }
-        if (survival.applies()) {
-            applySurvivalRule();
+        if (survival.applies() && lastPosition != RowTable.NONE) {
+            survival.add(lastPosition);
+        }
+        if (guard.decide() || survival.applies()) {
+            allowed.all();
+            resetSteps();
         }
         final int level = strictLevel();
         if (level != lowestLevel) {
@@ -253,18 +267,36 @@ public final class Placement {
             resetSteps();
             position = nextPreferred(scope);
         }
+        while (position == RowTable.NONE && relaxForGuard()) {
+            position = nextPreferred(scope);
+        }
         if (position == RowTable.NONE && isPreviousChunkFeasible()) {
             position = order.position(request.previousChunk());
         }
         return chosen(position);
     }
 
-    private void applySurvivalRule() {
-        if (lastPosition != RowTable.NONE) {
-            survival.add(lastPosition);
+    /**
+     * Allows more chunks after the spread guard has left none. Safety outranks the packing of the survival rule, and
+     * yields to the hard rules. Returns false if the guard is not the obstacle, or if its places are merely busy.
+     */
+    private boolean relaxForGuard() {
+        if (guard.level() == SpreadGuard.OPEN || lacksSlot()) {
+            return false;
+        }
+        if (survival.isPacked()) {
+            survival.endPacking();
+        } else {
+            guard.relax();
         }
         allowed.all();
         resetSteps();
+        return true;
+    }
+
+    /** {@return the spread guard as it applied to the segment last attempted} */
+    public SpreadGuard guard() {
+        return guard;
     }
 
     /** {@return the survival rule as it applies to the current extent} */
@@ -299,6 +331,7 @@ public final class Placement {
         final int chunk = choice.preferred();
         return chunk != RowTable.NONE
                 && takes(chunk)
+                && guard.allows(order.position(chunk))
                 && (request.waitsForPreferred() || choice.isFree(chunk))
                 && isBestSpread(chunk, scope);
     }

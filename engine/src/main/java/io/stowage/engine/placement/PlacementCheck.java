@@ -38,6 +38,7 @@ public final class PlacementCheck {
     private final Spread spread;
     private final CriticalNodes critical;
     private final DomainLimit survival;
+    private final SpreadGuard guard;
     private final DomainCounts inDomains;
     private final LocalChunks localChunks;
     private final Load load;
@@ -64,6 +65,8 @@ public final class PlacementCheck {
         inDomains = new DomainCounts(chunks, order);
         allowed = new AllowedRegion(tables, order, whole, survival);
         spread = new Spread(tables, order, region);
+        guard = new SpreadGuard(tables, index, spread);
+        allowed.obey(guard);
         critical = new CriticalNodes(tables, index);
         localChunks = new LocalChunks(tables, index);
         load = new Load(tables, index);
@@ -81,6 +84,7 @@ public final class PlacementCheck {
         areNodesApart = tables.config.value(Setting.MIN_SPREAD) != 0;
         load.begin(newRequest);
         survival.begin(newRequest);
+        guard.begin(newRequest);
         allowed.begin(newRequest);
         critical.begin(newRequest, areNodesApart ? TopologyOrder.NODE : CriticalNodes.CHUNKS);
         criticalCount = newRequest.width() > 1 ? critical.find(spread) : 0;
@@ -120,11 +124,16 @@ public final class PlacementCheck {
             hash = mix(hash + order.id(position), isUsable(chunk));
             hash = mix(hash, isAboveHighWater(chunk));
             hash = mix(hash, isCandidate(position, true));
-            hash = mix(hash, isCandidate(position, false));
+            hash = mix(hash + (hasSpaceOnlyForSegment(position) ? 1 : 0), isCandidate(position, false));
             hash = mix(mix(hash, isCritical(position)), mayHaveBeenCritical(position));
             hash = mix(hash + tables.disks.score(chunk), load.allowsLocality(chunk));
         }
         return Math.max(1, (int) (hash >>> (Integer.SIZE + 1)));
+    }
+
+    private boolean hasSpaceOnlyForSegment(final int position) {
+        final int limitSet = CandidateView.limitSet(request.spaceClass(), false);
+        return index.views().nearlyFull().value(limitSet, position) >= request.segmentBytes();
     }
 
     private static long mix(final long hash, final boolean bit) {
@@ -204,6 +213,15 @@ public final class PlacementCheck {
 
     private boolean hasBetterChunk(final int[] placement, final int segment) {
         final int chunk = placement[segment];
+        spread.clear(request.pool(), areNodesApart);
+        for (int i = 0; i < request.width(); i++) {
+            if (i != segment) {
+                spread.add(placement[i]);
+            }
+        }
+        if (!guard.accepts(chunk)) {
+            return isGuardUnhindered();
+        }
         // The local segment is placed first, and the others adapt to it. So is its substitute if the local node is too
         // full, even though the segments on critical hosts cannot adapt.
         final boolean isPlacedFirst = isLocalSegment(placement, segment)
@@ -211,14 +229,13 @@ public final class PlacementCheck {
         if (isPlacedFirst && request.width() > 1 && !isAvoided(chunk) && !isAboveHighWater(chunk)) {
             return false;
         }
-        spread.clear(request.pool(), areNodesApart);
-        for (int i = 0; i < request.width(); i++) {
-            if (i != segment) {
-                spread.add(placement[i]);
-            }
-        }
         final Found found = searchZones(chunk, true);
         return (found == Found.NOTHING ? searchZones(chunk, false) : found) == Found.BETTER;
+    }
+
+    /** Returns whether no hard rule can forbid the guard's places, so that a new placement would be safer. */
+    private boolean isGuardUnhindered() {
+        return !request.strictSpread() && (!survival.applies() || survival.limit() <= survival.tolerance());
     }
 
     /** If segments may share a node, several can be on the local one. Only one is there for locality. */

@@ -23,7 +23,7 @@ import io.stowage.engine.table.RowTable;
  */
 final class Region {
     private static final int MAX_INTERVALS = PlacementRequest.MAX_EXCLUDED
-            + 3 * Limits.MAX_PLACED
+            + 4 * Limits.MAX_PLACED
             + 1
             + RegionChoice.MAX_DRAWS
             + 2 * CriticalDomains.MAX_DOMAINS

@@ -159,6 +159,11 @@ final class Spread {
         return count;
     }
 
+    /** Returns the row of a segment's chunk, by an index below {@link #count}. */
+    int chunk(final int segment) {
+        return placed[segment];
+    }
+
     /** Returns how many of the pool's failure domains at topology level {@code at} hold a segment of the extent. */
     int domains(final int at) {
         indexLevel(at);

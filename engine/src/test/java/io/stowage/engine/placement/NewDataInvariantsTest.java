@@ -125,9 +125,13 @@ class NewDataInvariantsTest {
     @ValueSource(longs = {0, 1_000, 2_000, 3_000})
     void shouldGrantNoLessAfterCapacityIsAdded(final long firstSeed) {
         for (long seed = firstSeed; seed < firstSeed + SITES; seed++) {
-            try (Site site = new Site(seed, FeatureLevel.NEWEST, 1 + (int) (seed % 2))) {
-                site.fill();
+            try (Site site = new Site(seed, FeatureLevel.V0_8, 1 + (int) (seed % 2))) {
                 final AllocationSpec kind = site.kinds.getLast();
+                // From level 9 on, an erasure code gives up space once a new node lets it survive a zone.
+                if (kind.data() == 0) {
+                    site.fixture.atTheNewestLevel();
+                }
+                site.fill();
                 long before = site.allocatableExtents(kind);
                 for (int step = 0; step < 4; step++) {
                     switch (site.random.nextInt(3)) {

@@ -10,6 +10,7 @@ import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.CriticalHosts;
 import io.stowage.model.placement.LoadRules;
 import io.stowage.model.placement.Request;
+import io.stowage.model.placement.SpreadGuardRules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,6 +37,7 @@ class PlacementStepsTest {
 
     private int unequalDraws;
     private int degradedDraws;
+    private int guardedChoices;
 
     @Test
     void shouldDrawAmongTheCandidatesAndTakeTheLeastLoaded() {
@@ -68,6 +70,7 @@ class PlacementStepsTest {
             }
         }
         assertThat(unequalDraws).as("draws of unequally loaded chunks").isGreaterThan(TOPOLOGIES);
+        assertThat(guardedChoices).as("choices that the spread guard changed").isGreaterThan(TOPOLOGIES / 20);
         assertThat(degradedDraws).as("draws of degraded chunks").isGreaterThan(TOPOLOGIES / 10);
     }
 
@@ -75,6 +78,7 @@ class PlacementStepsTest {
             final long seed, final ClusterState before, final AllocationSpec request, final Explanation.Extent extent) {
         final Request modelRequest = request.model(before.settings());
         final CriticalHosts critical = new CriticalHosts(before.model(), modelRequest);
+        final SpreadGuardRules guard = new SpreadGuardRules(before.model(), modelRequest, Math.max(1, request.data()));
         final Comparator<Chunk> byLoad = new LoadRules(before.model(), modelRequest).lighterFirst();
         final List<Integer> placed = new ArrayList<>(request.existing());
         for (final Explanation.Segment segment : extent.segments()) {
@@ -86,7 +90,9 @@ class PlacementStepsTest {
                     .toList();
 
             final List<Chunk> feasible = before.hardRules(request).feasible(placed);
-            final List<Chunk> needed = critical.among(feasible, placed, chosen);
+            final List<Chunk> safe = guard.among(feasible, placed);
+            guardedChoices += before.preferences(request, placed).best(feasible).contains(chosen) || safe.equals(feasible) ? 0 : 1;
+            final List<Chunk> needed = critical.among(safe, placed, chosen);
             final List<Chunk> candidates = before.preferences(request, placed).candidates(needed);
 
             final String where = "seed %d, %s beside %s".formatted(seed, request, placed);

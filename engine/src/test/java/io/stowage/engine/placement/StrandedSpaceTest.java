@@ -2,6 +2,7 @@ package io.stowage.engine.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Limits;
 import io.stowage.engine.state.SpaceClass;
 import java.util.Arrays;
@@ -35,7 +36,9 @@ class StrandedSpaceTest {
         final SplittableRandom random = new SplittableRandom(seed);
         final int[] kind = KINDS[random.nextInt(KINDS.length)];
         final int width = kind[0] + kind[1];
-        try (PlacementFixture fixture = new PlacementFixture(LIMITS, seed).atTheNewestLevel()) {
+        // From level 9 on, an erasure code gives up space rather than depend on the zone with the largest nodes.
+        final int level = kind[1] == 0 ? FeatureLevel.NEWEST : FeatureLevel.V0_8;
+        try (PlacementFixture fixture = new PlacementFixture(LIMITS, seed).at(level)) {
             fixture.set(SettingCodes.EXTENT_BYTES, EXTENT_BYTES);
             fixture.set(SettingCodes.REBUILD_HEADROOM, 0);
             fixture.set(SettingCodes.HEADROOM_NEW_PPM, HEADROOM_PPM);

@@ -15,6 +15,7 @@ import io.stowage.model.placement.HardRules;
 import io.stowage.model.placement.Level;
 import io.stowage.model.placement.PreferenceRules;
 import io.stowage.model.placement.Request;
+import io.stowage.model.placement.SpreadGuardRules;
 import io.stowage.model.placement.SurvivalRules;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -114,15 +115,23 @@ class SurvivalPropertyTest {
         final SurvivalRules rules = rules(before, request);
         final int limit = rules.isPacked() ? rules.smallestLimit(1) : rules.limit();
         final CriticalHosts critical = new CriticalHosts(before.model(), rules.request());
+        final SpreadGuardRules guard = new SpreadGuardRules(before.model(), rules.request(), rules.dataSegments());
         final boolean followsPreferences = !rules.isPacked() && !request.strict() && request.preferredZone() == 0;
         final List<Integer> placed = new ArrayList<>(request.existing());
         final List<Integer> counted = new ArrayList<>(rules.counted());
         ClusterState cluster = before;
+        // The spread guard outranks the packing, once it closes a domain that the rule leaves open.
+        boolean isPackingOutranked = false;
         for (final int pick : picks) {
-            final List<Chunk> feasible =
+            final List<Chunk> allowed =
                     cluster.hardRules(request.withPartialAndStrict(true, false)).feasible(placed).stream()
-                            .filter(chunk -> rules.segmentsWith(chunk, counted) < limit)
+                            .filter(chunk -> rules.segmentsWith(chunk, counted) < rules.limit())
                             .toList();
+            final List<Chunk> safe = guard.among(allowed, placed);
+            isPackingOutranked |= !safe.equals(allowed);
+            final int most = isPackingOutranked ? rules.limit() : limit;
+            final List<Chunk> feasible = (request.strict() || request.preferredZone() != 0 ? allowed : safe)
+                    .stream().filter(chunk -> rules.segmentsWith(chunk, counted) < most).toList();
             final Chunk chosen = cluster.chunk(pick);
             final PreferenceRules preferences = cluster.preferences(request, placed);
             assertThat(followsPreferences ? preferences.candidates(critical.among(feasible, placed, chosen)) : feasible)
@@ -132,12 +141,12 @@ class SurvivalPropertyTest {
             counted.add(pick);
             cluster = cluster.withSegment(pick, request);
         }
-        if (rules.isPacked()) {
+        if (rules.isPacked() && !isPackingOutranked) {
             assertThat(rules(cluster, request).bestPacking(limit))
                     .as("%s for %s%n%s", picks, request, before)
                     .isEqualTo(rules.bestPacking(limit) - 1);
             see(Case.PACKED);
-        } else {
+        } else if (!rules.isPacked()) {
             see(limit > rules.tolerance() && !request.protects() ? Case.YIELDED : Case.BY_PREFERENCE);
         }
     }

@@ -52,9 +52,6 @@ class SurvivalRuleTest {
         fill(92, 1, 4);
 
         assertThat(perRack(site.reserve(CODED))).containsExactly(2, 2, 2);
-
-        site.override(AllocationSpec.DEFAULT_POOL, ConfigKey.SURVIVE_LOSS_OF, SurvivalRule.NONE.value());
-        assertThat(perRack(site.reserve(CODED))).containsExactly(0, 3, 3);
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.stowage.model.placement.HardRules;
 import io.stowage.model.placement.HeadroomRules;
 import io.stowage.model.placement.PreferenceRules;
 import io.stowage.model.placement.Request;
+import io.stowage.model.placement.SpreadGuardRules;
 import io.stowage.model.space.Amount;
 import io.stowage.model.space.RowKey;
 import io.stowage.model.space.SpaceModel;
@@ -290,7 +291,8 @@ final class GrantCheck {
                         "a grant of " + bytes + " bytes passes the limit of " + key + ": "
                                 + model.terms(chunk, key.tier()) + " of " + model.capacity(chunk, key.tier()));
             }
-            final List<Chunk> feasible = rules.feasible(placed);
+            final List<Chunk> feasible = new SpreadGuardRules(cluster, modelRequest, Math.max(1, wanted.dataShards()))
+                    .among(rules.feasible(placed), placed);
             if (chunk == wanted.formerPlace() && !feasible.contains(chosen)) {
                 throw new InvariantBroken(
                         "S5",

@@ -199,7 +199,8 @@ final class MoveInvariant {
         if (move.goal == MoveGoal.SPREAD) {
             require(gain > 0, move, "does not improve the spread");
             require(
-                    fillPercent(move.destination, move.tier, later, 0) <= HIGH_WATER_PERCENT,
+                    fillPercent(move.destination, move.tier, later, 0) <= HIGH_WATER_PERCENT
+                            || leavesFatalDomain(move, oracle),
                     move,
                     "passes high water");
         } else if (move.goal == MoveGoal.LOCALITY) {
@@ -237,6 +238,17 @@ final class MoveInvariant {
         return level != 0
                 && left >= move.tolerance - missing
                 && oracle.siblingsInDomain(intact, move.destination, level) < left;
+    }
+
+    /** Returns whether the extent would not survive the loss of a domain of the source, but that of the destination. */
+    private static boolean leavesFatalDomain(final Move move, final FleetOracle oracle) {
+        final List<Integer> intact = move.siblings.stream()
+                .filter(id -> oracle.chunk(id).health() != Health.LOST)
+                .toList();
+        final int tolerance = move.tolerance - (move.width - 1 - intact.size());
+        return IntStream.rangeClosed(FleetOracle.NODE, FleetOracle.ZONE)
+                .anyMatch(level -> oracle.siblingsInDomain(intact, move.source, level) >= tolerance
+                        && oracle.siblingsInDomain(intact, move.destination, level) < move.tolerance);
     }
 
     /** Returns the segments that the preferred zone should hold: a majority, or one of two, if the rule allows that. */

@@ -5,6 +5,7 @@
  *
  * <ol>
  *   <li>{@link io.stowage.model.placement.HardRules#feasible}: the chunks that may take the segment;
+ *   <li>{@link io.stowage.model.placement.SpreadGuardRules#among}: those in domains whose loss the extent would survive;
  *   <li>{@link io.stowage.model.placement.CriticalHosts#among}: those on hosts that every further extent needs, if any;
  *   <li>{@link io.stowage.model.placement.PreferenceRules#candidates}: the best by free space, preferred zone, spread
  *       and preferred chunk;
@@ -13,10 +14,10 @@
  * </ol>
  *
  * <p>In addition, {@link io.stowage.model.placement.HeadroomRules} limits how far new data may fill the pool, and
- * {@link io.stowage.model.placement.MoveRules} replaces steps 2 to 4 for a segment that is moved.
+ * {@link io.stowage.model.placement.MoveRules} replaces steps 2 to 5 for a segment that is moved.
  *
  * <p>In a pool with the survival rule, {@link io.stowage.model.placement.SurvivalRules} narrows step 1, and for most
- * new extents replaces step 2.
+ * new extents replaces step 3.
  *
  * <p>{@code io.stowage.engine.placement} reaches the same result without scanning all chunks. {@code PlacementStepsTest},
  * {@code PlacementPropertyTest} and the simulator check it against this model. Neither depends on the other.

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 
 /** Explains in words why a chunk was chosen for a segment, in the order in which the placement preferences apply. */
 public final class ChoiceExplanation {
+    /** The kinds of failure domain, by {@link TopologyOrder} level. */
+    private static final List<String> DOMAINS = List.of("node", "brick", "rack", "zone");
+
     private ChoiceExplanation() {}
 
     public static String of(
@@ -52,6 +55,9 @@ public final class ChoiceExplanation {
                             "anywhere in the pool, because the preferred zone " + request.zoneName()
                                     + " has no candidate";
                     });
+        }
+        if (step.guardedLevel() >= 0 && step.group() != PlacementTrace.GROUP_BELOW_HIGH_WATER) {
+            parts.add("not in a " + DOMAINS.get(step.guardedLevel()) + " whose loss would then destroy the extent");
         }
         parts.add(level(segment, step, isFirst && request.existing().isEmpty()));
         parts.add(group(item, step));
