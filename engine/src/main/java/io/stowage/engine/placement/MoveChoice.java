@@ -266,7 +266,8 @@ public final class MoveChoice {
         for (int at = order.poolStart(newRequest.pool()); at < order.poolEnd(newRequest.pool()); at++) {
             final int chunk = order.chunk(at);
             if (freeBytes(chunk) > least && placement.takes(chunk)) {
-                final int flaws = (keepsSpread(chunk) ? 0 : guard.allows(at) ? 2 : 4) + (disks.isDegraded(chunk) ? 1 : 0);
+                final int flaws =
+                        (keepsSpread(chunk) ? 0 : guard.allows(at) ? 2 : 4) + (disks.isDegraded(chunk) ? 1 : 0);
                 if (flaws < bestFlaws
                         || (flaws == bestFlaws && (best == RowTable.NONE || freeBytes(chunk) > freeBytes(best)))) {
                     best = chunk;

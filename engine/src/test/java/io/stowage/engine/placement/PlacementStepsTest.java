@@ -91,7 +91,10 @@ class PlacementStepsTest {
 
             final List<Chunk> feasible = before.hardRules(request).feasible(placed);
             final List<Chunk> safe = guard.among(feasible, placed);
-            guardedChoices += before.preferences(request, placed).best(feasible).contains(chosen) || safe.equals(feasible) ? 0 : 1;
+            guardedChoices +=
+                    before.preferences(request, placed).best(feasible).contains(chosen) || safe.equals(feasible)
+                            ? 0
+                            : 1;
             final List<Chunk> needed = critical.among(safe, placed, chosen);
             final List<Chunk> candidates = before.preferences(request, placed).candidates(needed);
 

@@ -131,7 +131,9 @@ class SurvivalPropertyTest {
             isPackingOutranked |= !safe.equals(allowed);
             final int most = isPackingOutranked ? rules.limit() : limit;
             final List<Chunk> feasible = (request.strict() || request.preferredZone() != 0 ? allowed : safe)
-                    .stream().filter(chunk -> rules.segmentsWith(chunk, counted) < most).toList();
+                    .stream()
+                            .filter(chunk -> rules.segmentsWith(chunk, counted) < most)
+                            .toList();
             final Chunk chosen = cluster.chunk(pick);
             final PreferenceRules preferences = cluster.preferences(request, placed);
             assertThat(followsPreferences ? preferences.candidates(critical.among(feasible, placed, chosen)) : feasible)

@@ -159,22 +159,22 @@ class KeeperSpreadTest {
     }
 
     @Test
-    void shouldPauseAtHighWaterWithoutBlockingBalanceAndResume() {
+    void shouldPauseAtTheAllocationLimitWithoutBlockingBalanceAndResume() {
         addRack("z", "a", 6);
         store.fill(250, Store.REPLICAS);
         addRack("z", "b", 1);
 
         store.await("the rest is refused", () -> store.spread().repair() == BalanceState.BLOCKED);
 
-        assertThat(store.spread().movesRefused()).isEqualTo(250 - 180);
-        assertThat(store.spread().racks().none()).isEqualTo(250 - 180);
+        assertThat(store.spread().movesRefused()).isEqualTo(250 - 190);
+        assertThat(store.spread().racks().none()).isEqualTo(250 - 190);
         assertThat(balance()).isNotEqualTo(BalanceState.WAITS_FOR_SPREAD);
         store.runFor(5 * 60_000);
         final long requested = store.requestedRepositions;
         store.runFor(5 * 60_000);
         assertThat(store.requestedRepositions - requested)
                 .as("one retry a minute")
-                .isBetween(4 * 70L, 6 * 70L);
+                .isBetween(4 * 60L, 6 * 60L);
 
         addRack("z", "b", 1);
         awaitRepair();

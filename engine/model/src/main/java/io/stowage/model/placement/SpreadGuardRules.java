@@ -72,7 +72,8 @@ public record SpreadGuardRules(Cluster cluster, Request request, int dataSegment
 
     private List<Integer> intact(final List<Integer> placed) {
         return placed.stream()
-                .filter(id -> !cluster.chunks().containsKey(id) || cluster.chunk(id).health() != Health.LOST)
+                .filter(id ->
+                        !cluster.chunks().containsKey(id) || cluster.chunk(id).health() != Health.LOST)
                 .toList();
     }
 }
