@@ -18,7 +18,7 @@ struct TlsFiles {
     std::string secretsFile;      ///< The role's shared secret, for a client without a certificate.
 };
 
-/// A directory that `stowage client issue` or `stowage init --tls` wrote for a client.
+/// A directory that `stowage client issue` or `stowage init` wrote for a client.
 struct ClientDirectory {
     /// The TLS listeners in the `client.connect` line of its stowage.conf, as "host:port,host:port". Empty if it names none.
     std::string server;

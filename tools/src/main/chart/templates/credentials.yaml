@@ -64,7 +64,7 @@
   {{- range until (len $hosts) }}
     {{- $lines = printf "%sMEMBER-%d=%s\n" $lines . (randBytes 32 | sha256sum) }}
   {{- end }}
-  {{- $configuration := printf "server.cluster-id = %q\ncluster.members = %q\ntls.client-ca = ca.crt\n%s" uuidv4 $members $connect }}
+  {{- $configuration := printf "server.cluster-id = %q\ncluster.members = %q\ntls.client-ca = ca.crt\nsession.remote-without-tls = false\n%s" uuidv4 $members $connect }}
   {{- $_ := set $secrets "member" (dict "stowage.conf" $configuration "ca.crt" $ca.Cert "secrets" $lines "tls.crt" $certificate.Cert "tls.key" $certificate.Key) }}
 
   {{- range $role, $files := $secrets }}

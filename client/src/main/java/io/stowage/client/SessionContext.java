@@ -242,6 +242,9 @@ public final class SessionContext implements AutoCloseable {
      * Takes the role's secret from a file written by {@code stowage init}, such as {@code secrets.extent-manager}. The
      * file is read again for each new session.
      *
+     * <p>A client that is given no secret uses that of the server at its channel, if the same user runs that server on
+     * this machine. That does not apply to a {@code tls:} channel.
+     *
      * @param file the file, which must be readable only by its owner.
      * @return this context.
      * @throws StowageException if the file cannot be read; the message gives the remedy.

@@ -118,7 +118,7 @@ class ClusterTransportTest {
                 .isInstanceOf(StowageException.class)
                 .hasMessage(
                         "the cluster refused the session: the proof does not match the secret of the role; check the "
-                                + "secrets file")
+                                + "secrets file. If the members accept remote clients only over TLS, use a tls: channel")
                 .extracting(failure -> ((StowageException) failure).result())
                 .isEqualTo(ResultCode.NOT_AUTHORISED);
     }

@@ -241,7 +241,7 @@
       <validValue name="REPORT_OUTDATED" description="The newest report of an extent manager is the one in the backup or copy; listed as far as the reply has space">6</validValue>
       <validValue name="SERVER_DISK_FULL" description="The disk of the responding server is nearly full; subject: its member, all bits set for a standalone server; expected: bytes needed, found: bytes free; text: its data directory">7</validValue>
       <validValue name="SECRET_REFUSED" description="The server has rejected a client's secret. Expected: the client's role; found: how often; text: its address, if known">8</validValue>
-      <validValue name="NO_SECRETS" description="The server has no secrets, and its machine has several users. Found: how many">9</validValue>
+      <validValue name="NO_SECRETS" description="The server has no secrets">9</validValue>
       <validValue name="SEGMENTS_STALE" description="An extent manager has segments that missed a write or are gone from their disks; found: how many, expected: the chunk with the most">10</validValue>
       <validValue name="SEGMENTS_GONE" description="Segments are gone from their disks, and too little is left to rebuild them; found: how many, expected: the chunk with the most">11</validValue>
       <validValue name="SEGMENTS_UNKNOWN" description="Disks hold segments of an extent manager that its table does not account for; found: how many, expected: the chunk with the most">12</validValue>
@@ -250,6 +250,7 @@
       <validValue name="CA_EXPIRES" sinceVersion="4" description="A CA of the TLS listener expires soon, or has expired. Subject and found: as for CERTIFICATE_ENDS">30</validValue>
       <validValue name="CLIENT_CERTIFICATE_EXPIRES" sinceVersion="5" description="The certificate of a connected client expires soon. Found: ms until expiry; expected: how many such clients there are; text: its name and address">32</validValue>
       <validValue name="CLIENT_OUTDATED" sinceVersion="9" description="A connected client is older than 0.8, and keeps the feature level below 9. Subject: its schema version; expected: its role; found: how many such clients there are; text: its name and address">33</validValue>
+      <validValue name="ACCESS_UNPROTECTED" sinceVersion="9" description="The responding server has an unsafe default of an earlier version. Found: 1 if its admin listener needs no login, 2 if it accepts remote clients without TLS, 3 if the members' traffic is not encrypted">34</validValue>
       <validValue name="RELOAD_FAILED" sinceVersion="4" description="Changed files cannot be loaded. Subject: as for CERTIFICATE_ENDS. Expected: 1 if they include the TLS files; found: 1 if they include the secrets">31</validValue>
       <validValue name="CAPACITY_UNLICENSED" sinceVersion="4" description="A chunk reports capacity that the licence does not cover, and that is not used. Found: how much, bytes">15</validValue>
       <validValue name="CALLS_FAILING" sinceVersion="5" description="An extent manager's calls to its table, its daemons or a listener keep failing or hang. Expected: the ApplicationCall; found: its extent or chunk">20</validValue>

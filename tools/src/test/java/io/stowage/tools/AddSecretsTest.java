@@ -11,6 +11,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.engine.state.Limits;
 import io.stowage.server.config.IdleStrategyKind;
+import io.stowage.server.session.Exposure;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.cli.ExitCode;
@@ -19,29 +20,29 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code stowage init --add-secrets}, and the warning about a server without secrets on a multi-user machine. */
+/** Tests {@code stowage init --add-secrets}, and the warning about a server without secrets. */
 @Timeout(300)
 class AddSecretsTest {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final String ONE_USER = "root:x:0:0::/root:/bin/sh\nada:x:1000:1000::/home/ada:/bin/sh\n";
 
     @TempDir
     private Path directory;
 
     @Test
     void shouldWarnOfOtherUsersUntilSecretsAreAdded() throws IOException {
-        try (StandaloneServer server = launch(ONE_USER + "bob:x:1001:1001::/home/bob:/bin/sh\n");
+        try (StandaloneServer server = launch();
                 ServerConnection inProcess = ServerConnection.of(server, TIMEOUT_NS)) {
             // given
             connectWithoutASecret(inProcess);
             assertThat(run("health"))
-                    .contains("WARN NO_SECRETS: ", "each of the 2 users", "'stowage init --add-secrets'");
+                    .contains("WARN NO_SECRETS: ", "every user of its machine", "'stowage init --add-secrets'");
             assertThat(run("status")).doesNotContain("NO_SECRETS");
 
             // when
@@ -66,14 +67,6 @@ class AddSecretsTest {
             assertThat(Cli.run("init", "--add-secrets", "--dir", directory.toString())
                             .errorLine(ExitCode.FAILED))
                     .contains("has secrets already");
-        }
-    }
-
-    @Test
-    void shouldNotWarnOnASingleUserMachine() throws IOException {
-        try (StandaloneServer server = launch(ONE_USER)) {
-            assertThat(server.context().sessions().secrets().isEmpty()).isTrue();
-            assertThat(run("health")).doesNotContain("NO_SECRETS");
         }
     }
 
@@ -123,18 +116,18 @@ class AddSecretsTest {
         assertThat(directory).isEmptyDirectory();
     }
 
-    private StandaloneServer launch(final String accounts) throws IOException {
-        Files.writeString(directory.resolve("passwd"), accounts);
+    private StandaloneServer launch() throws IOException {
         final Settings settings = Settings.load(
                 null,
                 Map.of(
-                        "server.accounts-file", "passwd",
                         "server.endpoint", "",
                         "admin.endpoint", "none",
                         "media.liveness-timeout", "60s"));
-        return StandaloneServer.launch(ServerSettings.context(settings, directory.toRealPath())
+        final StandaloneServer.Context context = ServerSettings.context(settings, directory.toRealPath())
                 .limits(Limits.small())
-                .idleStrategy(IdleStrategyKind.BACKOFF));
+                .idleStrategy(IdleStrategyKind.BACKOFF);
+        context.sessions().exposures(Set.of(Exposure.NO_SECRETS));
+        return StandaloneServer.launch(context);
     }
 
     private static void connectWithoutASecret(final ServerConnection connection) {

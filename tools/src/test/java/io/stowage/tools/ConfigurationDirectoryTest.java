@@ -30,10 +30,11 @@ class ConfigurationDirectoryTest {
     }
 
     @Test
-    void shouldServeWithoutSecretsIfTheConfigurationHasNone() throws IOException {
+    void shouldCreateSecretsBesideAConfigurationThatHasNone() throws IOException {
         Files.createFile(Files.createDirectory(scratch.resolve("etc")).resolve("stowage.conf"));
 
         assertThat(serve("etc").text()).startsWith("serving cluster ");
+        assertThat(scratch.resolve("etc/secrets")).isRegularFile();
     }
 
     @Test
@@ -86,7 +87,7 @@ class ConfigurationDirectoryTest {
     }
 
     private String init(final String name) {
-        return Cli.run("init", "--dir=" + scratch.resolve(name), "--json")
+        return Cli.run("init", "--insecure", "--dir=" + scratch.resolve(name), "--json")
                 .json()
                 .get("cluster")
                 .stringValue();

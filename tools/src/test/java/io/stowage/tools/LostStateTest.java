@@ -52,7 +52,7 @@ class LostStateTest {
                 .filter(line -> line.startsWith("       stowage "))
                 .forEach(line -> steps.add(line.strip().replace("UUID", cluster)));
 
-        step("init").text();
+        step("init", "--insecure").text();
         final CompletableFuture<Cli.Result> served = new CompletableFuture<>();
         final Thread server = new Thread(() -> served.complete(step("serve", "--port", "0")));
         server.start();

@@ -93,7 +93,7 @@ class NamedClientsTest {
     @Test
     void shouldIssueADirectoryWithoutSecretsAndRenewIt() {
         assertThat(offline("client issue ada --role operator").errorLine(ExitCode.FAILED))
-                .contains("init --tls");
+                .contains("stowage init'");
         offline("init --tls --tls-name localhost").text();
         for (final String wrong : List.of(
                 "../ada --role operator",

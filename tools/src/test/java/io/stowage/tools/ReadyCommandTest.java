@@ -36,7 +36,7 @@ class ReadyCommandTest {
     void shouldSayWhatAMemberWaitsFor() {
         final String members =
                 "0=localhost:%d,1=localhost:%d,2=localhost:%d".formatted(basePort(), basePort(), basePort());
-        Cli.run("init", "--dir=" + scratch, "--members", members).text();
+        Cli.run("init", "--insecure", "--dir=" + scratch, "--members", members).text();
         final String directory = "--dir=" + scratch.resolve("member-1");
 
         try (BackgroundCommand member = new BackgroundCommand("serve", directory, FEW_SESSIONS)) {

@@ -94,7 +94,8 @@ class ReplaceMemberCommandTest {
     }
 
     private Path member(final int number, final String members) {
-        Cli.run("init", "--dir", scratch.toString(), "--members", members).text();
+        Cli.run("init", "--insecure", "--dir", scratch.toString(), "--members", members)
+                .text();
         return scratch.resolve("member-" + number);
     }
 

@@ -81,7 +81,7 @@ class ReturningMembersTest {
     @BeforeAll
     void start(@TempDir final Path tempDirectory) {
         scratch = tempDirectory;
-        Cli.run("init", "--dir", scratch.resolve("old").toString(), "--members", endpoints)
+        Cli.run("init", "--insecure", "--dir", scratch.resolve("old").toString(), "--members", endpoints)
                 .text();
         IntStream.range(0, MEMBERS).forEach(id -> members.add(launch(id)));
         await(() -> members.stream().anyMatch(ClusterMember::isLeader), "no member leads");

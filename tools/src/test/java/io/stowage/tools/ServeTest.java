@@ -27,7 +27,8 @@ class ServeTest {
     void shouldServeThePreparedCluster() throws IOException {
         // given
         final String directory = scratch.resolve("data").toString();
-        final JsonNode prepared = Cli.run("init", "--dir", directory, "--json").json();
+        final JsonNode prepared =
+                Cli.run("init", "--insecure", "--dir", directory, "--json").json();
         final String cluster = prepared.get("cluster").stringValue();
         assertThat(UUID.fromString(cluster)).isNotNull();
         final Path secrets = Path.of(prepared.get("secrets").stringValue());
@@ -54,8 +55,8 @@ class ServeTest {
         }
 
         // when
-        final JsonNode prepared =
-                Cli.run("init", "--dir", directory.toString(), "--json").json();
+        final JsonNode prepared = Cli.run("init", "--insecure", "--dir", directory.toString(), "--json")
+                .json();
 
         // then
         assertThat(prepared.get("configuration").stringValue())
@@ -69,9 +70,9 @@ class ServeTest {
     @Test
     void shouldPrepareADirectoryOnlyOnce() {
         final Path directory = scratch.resolve("data");
-        Cli.run("init", "--dir", directory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", directory.toString()).text();
 
-        assertThat(Cli.run("init", "--dir", directory.toString()).errorLine(ExitCode.FAILED))
+        assertThat(Cli.run("init", "--insecure", "--dir", directory.toString()).errorLine(ExitCode.FAILED))
                 .isEqualTo("stowage: " + directory.resolve("stowage.conf")
                         + " already exists and was not changed; choose another directory with --dir, or move it away");
     }

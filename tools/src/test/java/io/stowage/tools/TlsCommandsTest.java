@@ -53,7 +53,7 @@ class TlsCommandsTest {
         otherAuthority = new Authority(scratch.resolve("other"));
         data = scratch.toRealPath().resolve("data");
         clientDirectory = Files.createDirectory(scratch.resolve("elsewhere"));
-        Cli.run("init", "--dir", data.toString()).text();
+        Cli.run("init", "--insecure", "--dir", data.toString()).text();
         final Matcher blocks = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Path.of("../docs/operating/tls.md")));
         while (blocks.find()) {

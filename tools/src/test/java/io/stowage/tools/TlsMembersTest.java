@@ -73,7 +73,8 @@ class TlsMembersTest {
         final String list = IntStream.range(0, MEMBERS)
                 .mapToObj(id -> id + "=localhost:" + (tlsPort(id) + 1))
                 .collect(Collectors.joining(","));
-        Cli.run("init", "--dir", root.toString(), "--members", list).text();
+        Cli.run("init", "--insecure", "--dir", root.toString(), "--members", list)
+                .text();
         final Authority.Issued issued = authority.server();
         for (int id = 0; id < MEMBERS; id++) {
             copy(issued.certificate(), id, "tls.crt");

@@ -166,6 +166,11 @@ final class LaunchedCluster implements Members, AutoCloseable {
             final URLConnection connection = URI.create("http://localhost:" + port(member) + path)
                     .toURL()
                     .openConnection(Proxy.NO_PROXY);
+            connection.setRequestProperty(
+                    "Authorization",
+                    "Bearer "
+                            + Files.readAllLines(clientFile("read-only", "secrets"))
+                                    .getLast());
             connection.setReadTimeout((int) TimeUnit.NANOSECONDS.toMillis(Wait.TIMEOUT_NS));
             try (InputStream page = connection.getInputStream()) {
                 return new String(page.readAllBytes(), StandardCharsets.UTF_8);

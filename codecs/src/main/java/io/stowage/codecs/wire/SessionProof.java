@@ -1,5 +1,6 @@
 package io.stowage.codecs.wire;
 
+import io.stowage.codecs.Role;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.GeneralSecurityException;
@@ -38,6 +39,11 @@ public final class SessionProof {
                 .order(ByteOrder.LITTLE_ENDIAN);
         message.put(nonce, 0, NONCE_LENGTH).putLong(sessionId).putInt(role).putInt(sender);
         return keyed(THREAD_MAC.get(), secret).doFinal(message.array());
+    }
+
+    /** Derives the read-only role's secret from the operator's. No handshake reveals it, because an operator's proofs cover another role. */
+    public static byte[] readOnlySecret(final byte[] operatorSecret) {
+        return compute(operatorSecret, new byte[NONCE_LENGTH], 0, Role.READ_ONLY.value(), 0);
     }
 
     /** Returns a new HMAC-SHA-256 instance with the given key, which the caller owns. */

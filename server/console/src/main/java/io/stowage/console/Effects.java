@@ -23,6 +23,7 @@ final class Effects {
             case SECRET_REFUSED -> "These clients cannot connect. Their names and addresses are unverified.";
             case NO_SECRETS -> "Everybody with an account on the server's machine may act in any role.";
             case CLIENT_CERTIFICATE_EXPIRES -> "These clients are disconnected when their certificates expire.";
+            case ACCESS_UNPROTECTED -> "Others may read or forge what should need a credential.";
             case CLIENT_OUTDATED -> "The feature level does not rise to 9 while these clients are connected.";
             case CA_EXPIRES -> "Once it has expired, no certificate that it issued is accepted.";
             case NO_CHUNKS, NO_CHUNK_USABLE -> "Every request for space is refused.";

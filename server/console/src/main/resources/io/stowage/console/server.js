@@ -11,8 +11,10 @@ const parse = text => JSON.parse(text.replace(/\\[\\u]/g, found => (found === '\
 /** Asks again while the server is busy with others. */
 async function get(path, timeoutMs, onBusy) {
   const signal = AbortSignal.timeout(timeoutMs);
+  // The page's own address may include the login, which fetch refuses.
+  const address = new URL(path, location.origin + location.pathname);
   for (let tries = 1; ; tries++) {
-    const answer = await fetch(path, {signal, headers: {'X-Stowage-Console': '1'}});
+    const answer = await fetch(address, {signal, headers: {'X-Stowage-Console': '1'}});
     if (answer.status !== BUSY || tries === BUSY_TRIES) {
       return answer;
     }

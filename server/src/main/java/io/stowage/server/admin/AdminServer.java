@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The admin listener, which serves Prometheus metrics, liveness and readiness probes, and any additional pages over
- * HTTP. It runs on its own threads, from before the journal replay until the host has stopped. It is read-only and
- * unauthenticated, and listens on loopback by default.
+ * HTTP. It runs on its own threads, from before the journal replay until the host has stopped. It is read-only, and
+ * listens on loopback by default. {@link AdminLogin} authenticates its requests.
  */
 public final class AdminServer implements AutoCloseable {
     /** The header with which {@code /readyz} says that the server is starting, so that it is worth waiting for. */

@@ -28,12 +28,7 @@ public enum Key {
             "server.secrets-file",
             text(""),
             "File with the role secrets, readable only by its owner; relative to the data directory. Empty: 'secrets'"
-                    + " in that directory, if it exists. Without secrets, only local clients are accepted."),
-    SERVER_ACCOUNTS_FILE(
-            "server.accounts-file",
-            text("/etc/passwd"),
-            "File that lists this machine's user accounts. 'stowage health' warns if the server has no secrets and"
-                    + " several users can log in. Empty: no warning."),
+                    + " in that directory, which a new server creates."),
     SERVER_ENDPOINT(
             "server.endpoint",
             text("localhost:" + Protocol.DEFAULT_PORT),
@@ -81,6 +76,11 @@ public enum Key {
             text("localhost"),
             "HTTP listener for the console, metrics and readiness: HOST or HOST:PORT. The TCP port defaults to the"
                     + " server's UDP port number. 'none': disabled."),
+    ADMIN_LOGIN(
+            "admin.login",
+            bool(true),
+            "Whether the console and metrics need the read-only secret; /livez and /readyz never do. Unless this is"
+                    + " set, a data directory from 0.8 or earlier needs no login, and 'stowage health' warns."),
     ADMIN_HOST_NAMES(
             "admin.host-names",
             text(""),
@@ -145,6 +145,11 @@ public enum Key {
             smallSize(64 << 10),
             Range.termLength("chunkResponseTermBufferLength"),
             "Aeron term length of the response channels of chunks, which are numerous and receive short replies."),
+    SESSION_REMOTE_WITHOUT_TLS(
+            "session.remote-without-tls",
+            bool(true),
+            "Whether clients on other machines may connect by Aeron or datagrams, which are not encrypted. 'stowage"
+                    + " init' sets it to false. Unless it is set, 'stowage health' warns if such clients can connect."),
     SESSION_OPERATOR_MAY_ACT_FOR_OTHERS(
             "session.operator-may-act-for-others",
             bool(true),

@@ -57,8 +57,8 @@ public final class OwnerOnly {
         }
     }
 
-    /** Root's group does not count: the container image grants it access, so that it can run under any user ID. */
-    private static boolean isAccessibleToOthers(final Path directory) throws IOException {
+    /** Returns whether other users can access a directory. Root's group does not count: the container image grants it access, so that it can run under any user ID. */
+    public static boolean isAccessibleToOthers(final Path directory) throws IOException {
         final boolean hasRootGroup = Files.getAttribute(directory, "unix:gid").equals(0);
         return !(hasRootGroup ? WITH_GROUP : PERMISSIONS).containsAll(Files.getPosixFilePermissions(directory));
     }

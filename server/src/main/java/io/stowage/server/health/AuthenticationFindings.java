@@ -4,12 +4,14 @@ import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.TroubleKind;
+import io.stowage.server.session.Exposure;
 import io.stowage.server.session.Refusals;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
-/** Creates the findings for clients that are refused for their secret or are outdated, and for servers that have no secrets. */
+/** Creates the findings for clients that are refused for their secret or are outdated, and for servers that let in too many. */
 final class AuthenticationFindings {
     private AuthenticationFindings() {}
 
@@ -73,13 +75,21 @@ final class AuthenticationFindings {
         return fault.text().replaceAll("\\p{Cc}", "?");
     }
 
-    static void addMissingSecrets(final List<Finding> findings, final List<TroubleRow> faults) {
-        faults.stream()
-                .filter(fault -> fault.kind() == TroubleKind.NO_SECRETS)
-                .forEach(fault -> findings.add(Finding.of(
+    static void addExposures(final List<Finding> findings, final List<TroubleRow> faults) {
+        for (final TroubleRow fault : faults) {
+            if (fault.kind() == TroubleKind.NO_SECRETS) {
+                findings.add(Finding.of(
                         HealthCode.NO_SECRETS,
-                        "the server has no secrets: each of the " + Figures.count(fault.found(), "user")
-                                + " of its machine may act in any role",
-                        List.of())));
+                        "the server has no secrets: every user of its machine may act in any role",
+                        List.of()));
+            }
+        }
+        final String open = faults.stream()
+                .filter(fault -> fault.kind() == TroubleKind.ACCESS_UNPROTECTED)
+                .map(fault -> Exposure.describe(fault.found()))
+                .collect(Collectors.joining("; "));
+        if (!open.isEmpty()) {
+            findings.add(Finding.of(HealthCode.ACCESS_UNPROTECTED, open, List.of()));
+        }
     }
 }

@@ -91,12 +91,12 @@ public record Diagnosis(List<Finding> findings) {
     }
 
     /**
-     * Returns the cluster's health findings, plus the warning about a server without secrets on a multi-user machine,
-     * which a cluster overview omits.
+     * Returns the cluster's health findings, plus the warnings about who can reach the server, which
+     * a cluster overview omits.
      */
     public static Diagnosis inFull(final Observation seen) {
         final List<Finding> findings = new ArrayList<>(of(seen).findings());
-        AuthenticationFindings.addMissingSecrets(findings, seen.faults());
+        AuthenticationFindings.addExposures(findings, seen.faults());
         return new Diagnosis(List.copyOf(findings));
     }
 

@@ -55,8 +55,13 @@ public enum HealthCode {
             Level.WARN),
 
     NO_SECRETS(
-            "The server has no secrets, and its machine has several user accounts (`server.accounts-file`): each of them can act in any role. Not shown by `status` and `top`.",
-            "run 'stowage init --add-secrets' as the server's user, with its --dir; your own programs then need their secrets file",
+            "The server has no secrets, so every user of its machine can act in any role. Not shown by `status` and `top`.",
+            "run 'stowage init --add-secrets' as the server's user, with its --dir; programs of other users then need their secrets file",
+            Level.WARN),
+
+    ACCESS_UNPROTECTED(
+            "The server or leader still has a default of 0.8: no login on its admin listener, remote clients without TLS, or no encryption between members. A setting that you choose explicitly is not reported. Not shown by `status` and `top`.",
+            "prepare the clients, and change the named setting on every server, as 'Secure an older installation' in docs/operating/security.md describes",
             Level.WARN),
 
     CERTIFICATE_ENDS(

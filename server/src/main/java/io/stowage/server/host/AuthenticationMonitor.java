@@ -5,17 +5,17 @@ import io.stowage.engine.state.Troubles;
 import io.stowage.engine.state.Troubles.Trouble;
 import io.stowage.server.lifecycle.PeriodicTask;
 import io.stowage.server.session.AuthenticatedClient;
+import io.stowage.server.session.Exposure;
 import io.stowage.server.session.FileWatch;
 import io.stowage.server.session.Refusals.Lockout;
 import io.stowage.server.session.SessionContext;
 import io.stowage.server.tls.TlsListener;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,15 +23,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports authentication problems to the log and to {@code stowage health}: refused clients, expiring or unloadable
- * credentials, and listeners without secrets on a multi-user machine. A background task writes the log and reads the
- * accounts file, so that listeners never wait for the disk, however many connections they refuse.
+ * credentials, and {@link Exposure}s. A background task writes the log,
+ * so that listeners never wait for the disk, however many connections they refuse.
  */
 public final class AuthenticationMonitor implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(AuthenticationMonitor.class);
     private static final long CHECK_INTERVAL_MS = 1_000;
     private static final long CLOSE_TIMEOUT_MS = 5_000;
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long ACCOUNTS_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     /**
      * How long before a certificate expires the warning starts. Shorter than the time left when certbot and
@@ -45,8 +44,7 @@ public final class AuthenticationMonitor implements AutoCloseable {
     private final SessionContext sessions;
     private final PeriodicTask task;
     private long nextLogNs = System.nanoTime();
-    private long nextAccountsNs = nextLogNs;
-    private volatile int userCount;
+    private volatile BooleanSupplier areMembersEncrypted = () -> false;
     private volatile List<AuthenticatedClient> expiringClients = List.of();
     private volatile List<AuthenticatedClient> outdatedClients = List.of();
     private volatile @Nullable TlsListener tls;
@@ -71,6 +69,11 @@ public final class AuthenticationMonitor implements AutoCloseable {
 
     void watch(final FileWatch secretsFile) {
         secrets = secretsFile;
+    }
+
+    /** Sets how to tell that a member requires encryption, which it may begin to do while it runs. */
+    public void membersEncryptedWhen(final BooleanSupplier condition) {
+        areMembersEncrypted = condition;
     }
 
     /** Returns the status of the certificates and secrets, at most a second old. Thread-safe. */
@@ -110,11 +113,6 @@ public final class AuthenticationMonitor implements AutoCloseable {
         if (nowNs - nextLogNs >= 0 && logRefusals()) {
             nextLogNs = nowNs + LOG_INTERVAL_NS;
         }
-        final Path accounts = sessions.accountsFile();
-        if (accounts != null && sessions.secrets().isEmpty() && nowNs - nextAccountsNs >= 0) {
-            nextAccountsNs = nowNs + ACCOUNTS_INTERVAL_NS;
-            userCount = Accounts.countUsers(accounts);
-        }
     }
 
     private boolean logRefusals() {
@@ -136,10 +134,7 @@ public final class AuthenticationMonitor implements AutoCloseable {
      * credentials, and refused clients. {@code subject} is the member ID plus one.
      */
     public void addFaults(final Troubles faults, final int subject) {
-        // A single user is assumed to be the one who runs the server, directly or through a service account.
-        if (userCount > 1 && sessions.secrets().isEmpty()) {
-            faults.add(TroubleKind.NO_SECRETS, 0).found = userCount;
-        }
+        addExposures(faults);
         credentials.addTo(faults, subject);
         final List<AuthenticatedClient> expiring = expiringClients;
         for (final AuthenticatedClient client : expiring.subList(0, Math.min(expiring.size(), MAX_CLIENTS_LISTED))) {
@@ -166,6 +161,23 @@ public final class AuthenticationMonitor implements AutoCloseable {
         }
     }
 
+    private void addExposures(final Troubles faults) {
+        if (sessions.secrets().isEmpty()) {
+            // The other protections need secrets.
+            if (sessions.exposures().contains(Exposure.NO_SECRETS)) {
+                faults.add(TroubleKind.NO_SECRETS, 0);
+            }
+            return;
+        }
+        for (final Exposure exposure : Exposure.values()) {
+            final boolean hasEnded = exposure == Exposure.NO_SECRETS
+                    || (exposure == Exposure.PLAIN_MEMBERS && areMembersEncrypted.getAsBoolean());
+            if (sessions.exposures().contains(exposure) && !hasEnded) {
+                faults.add(TroubleKind.ACCESS_UNPROTECTED, exposure.code()).found = exposure.code();
+            }
+        }
+    }
+
     private static void putText(final Trouble fault, final String text) {
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         System.arraycopy(bytes, 0, fault.text, 0, Math.min(bytes.length, fault.text.length));
@@ -175,11 +187,5 @@ public final class AuthenticationMonitor implements AutoCloseable {
     public void close() {
         task.close(CLOSE_TIMEOUT_MS);
         logRefusals();
-    }
-
-    /** Returns whether the machine is known to have at most one user, so that running without secrets raises no finding. */
-    public boolean isSingleUserMachine() {
-        final Path accounts = sessions.accountsFile();
-        return accounts != null && Files.isReadable(accounts) && Accounts.countUsers(accounts) <= 1;
     }
 }

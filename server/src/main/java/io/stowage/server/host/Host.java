@@ -2,6 +2,7 @@ package io.stowage.server.host;
 
 import io.aeron.CommonContext;
 import io.stowage.engine.Engine;
+import io.stowage.server.admin.AdminLogin;
 import io.stowage.server.admin.AdminServer;
 import io.stowage.server.admin.AdminSettings;
 import io.stowage.server.admin.HostStatus;
@@ -140,7 +141,7 @@ public final class Host {
         if (served != null) {
             pages = AdminServer.routes(status, served);
         }
-        admin = AdminServer.open(ctx.admin(), pages);
+        admin = AdminServer.open(ctx.admin(), ctx.needsAdminLogin() ? AdminLogin.before(pages, ctx.sessions()) : pages);
         if (admin != null) {
             keep(admin);
         }

@@ -49,6 +49,7 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     private @Nullable ErrorHandler errorHandler;
     private Runnable terminationHook = () -> {};
     private @Nullable AdminSettings admin;
+    private boolean needsAdminLogin;
     private @Nullable AdminSettings tlsPages;
     private @Nullable Function<ListenerHost, HttpsSide> https;
 
@@ -243,6 +244,17 @@ public abstract class HostContext<C extends HostContext<C>> implements ListenerS
     /** {@return the admin listener's settings, or null (the default) if it is disabled} */
     public @Nullable AdminSettings admin() {
         return admin;
+    }
+
+    /** Sets whether the admin listener needs a login while the host has secrets. By default it does not. */
+    public C needsAdminLogin(final boolean value) {
+        requireNotConcluded();
+        needsAdminLogin = value;
+        return self();
+    }
+
+    public boolean needsAdminLogin() {
+        return needsAdminLogin;
     }
 
     /**

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,6 +47,7 @@ public final class AccessControl {
     private volatile Set<Revocation> revocations = Set.of();
     private volatile long revocationChanges;
     private volatile Reduced reduced = new Reduced(Secrets.NONE, Secrets.NONE);
+    private volatile BooleanSupplier acceptsServerSecrets = () -> false;
 
     // Used only on the engine's thread, once that has started.
     private @Nullable Path file;
@@ -66,6 +68,11 @@ public final class AccessControl {
         this.outdated = new OutdatedClients(nanoClock, sessionTimeoutNs);
         this.clients = new ConnectedClients(nanoClock, outdated);
         random.nextBytes(relaySecret);
+    }
+
+    /** Sets when else a server's secret stands in for the operator's, as it does while role secrets are revoked. */
+    void acceptServerSecretsWhen(final BooleanSupplier condition) {
+        acceptsServerSecrets = condition;
     }
 
     /** Enforces the revocations in a file, and saves later ones there. For a member, whose ports open before its engine has caught up. */
@@ -170,7 +177,7 @@ public final class AccessControl {
         final Secrets known = secrets.get();
         final CredentialKind ownKind = role == Role.MEMBER ? CredentialKind.SERVER_SECRET : CredentialKind.ROLE_SECRET;
         ClientIdentity found = find(ownKind, role, known.accepted(role, sender), isProved);
-        if (found == null && role == Role.OPERATOR && areSharedRevoked()) {
+        if (found == null && role == Role.OPERATOR && (areSharedRevoked() || acceptsServerSecrets.getAsBoolean())) {
             found = find(CredentialKind.SERVER_SECRET, role, known.ofServers(), isProved);
         }
         return found != null || role == Role.MEMBER

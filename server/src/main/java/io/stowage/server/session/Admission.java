@@ -1,5 +1,6 @@
 package io.stowage.server.session;
 
+import io.stowage.codecs.CredentialKind;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
@@ -56,6 +57,12 @@ public final class Admission {
             "without secrets the server accepts only aeron:ipc and loopback; run 'stowage init' and give server"
                     + " and clients the secrets file");
 
+    private static final Refusal TLS_NEEDED = new Refusal(
+            ResultCode.NOT_AUTHORISED,
+            Reason.NONE,
+            "remote clients must use TLS; connect to a tls: channel, or set session.remote-without-tls = true on the"
+                    + " servers");
+
     private final UUID clusterId;
     private final SessionContext settings;
 
@@ -95,8 +102,21 @@ public final class Admission {
             final byte[] nonce,
             final ProofFrame answer,
             final OpenSessions sessions) {
-        final Refusal refusal = proof(claim, isLocal, nonce, answer);
+        Refusal refusal = proof(claim, isLocal, nonce, answer);
+        if (refusal == null) {
+            refusal = withoutTls(isLocal, answer.identity());
+        }
         return refusal != null ? refusal : sessionLimit(claim, sessions);
+    }
+
+    /**
+     * Returns the refusal for an authenticated client of a listener that does not encrypt, or null. Servers are exempt:
+     * their secrets are accepted from anywhere, because a member that is being replaced has no other way in.
+     */
+    public @Nullable Refusal withoutTls(final boolean isLocal, final ClientIdentity identity) {
+        return isLocal || identity.kind() != CredentialKind.ROLE_SECRET || settings.acceptsRemoteWithoutTls()
+                ? null
+                : TLS_NEEDED;
     }
 
     /**
@@ -188,7 +208,10 @@ public final class Admission {
         if (unproved != null) {
             return (hasSecret(claim) ? unproved : CREDENTIALS_NEEDED).withoutDetail();
         }
-        final Refusal refusal = cluster(claim);
+        Refusal refusal = cluster(claim);
+        if (refusal == null) {
+            refusal = withoutTls(isLocal, answer.identity());
+        }
         if (refusal != null) {
             return refusal;
         }

@@ -43,7 +43,7 @@ public record ClientIdentity(
     public static final ClientIdentity NONE =
             new ClientIdentity(CredentialKind.NONE, "", Set.of(), ClientScope.ANY, "", 0, 0);
 
-    /** Starts the common name of the certificates that {@code init --tls} writes for a whole role. */
+    /** Starts the common name of the certificates that {@code init} writes for a whole role. */
     public static final String SHARED_PREFIX = "Stowage ";
 
     public static ClientIdentity ofSecret(final CredentialKind kind, final Role role, final long secretId) {

@@ -80,10 +80,7 @@ public final class Secrets {
         if (role != Role.READ_ONLY || byOwner.containsKey(role.name())) {
             return byOwner.getOrDefault(role.name(), List.of());
         }
-        // No handshake reveals this value: an operator's proofs cover another role.
-        return ofRole(Role.OPERATOR).stream()
-                .map(secret -> SessionProof.compute(secret, new byte[SessionProof.NONCE_LENGTH], 0, role.value(), 0))
-                .toList();
+        return ofRole(Role.OPERATOR).stream().map(SessionProof::readOnlySecret).toList();
     }
 
     /** Returns copies of all members' secrets. Only servers hold them, so they replace a revoked operator secret. */

@@ -6,6 +6,7 @@ import io.stowage.server.lifecycle.ServerException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Set;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public final class SessionContext {
             this::secrets, random, SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE, this::sessionTimeoutNs);
     private @Nullable Path secretsFile;
     private List<?> secretsVersion = List.of(FileWatch.MISSING);
-    private @Nullable Path accountsFile;
+    private Set<Exposure> exposures = Set.of();
 
     /** Creates a context with default settings. */
     public SessionContext() {
@@ -31,6 +32,7 @@ public final class SessionContext {
 
     public SessionContext(final HostConfig config) {
         this.config = config;
+        access.acceptServerSecretsWhen(() -> !acceptsRemoteWithoutTls());
     }
 
     public SessionContext sessionTimeoutNs(final long value) {
@@ -113,19 +115,20 @@ public final class SessionContext {
         return this;
     }
 
-    /**
-     * Sets the file that lists this machine's accounts, such as {@code /etc/passwd}. A host without secrets warns if it
-     * lists several users.
-     */
-    public SessionContext accountsFile(final Path value) {
+    /** Sets what {@code stowage health} reports for as long as it lasts. By default that is nothing. */
+    public SessionContext exposures(final Set<Exposure> value) {
         config.requireNotConcluded();
-        accountsFile = value;
+        exposures = Set.copyOf(value);
         return this;
     }
 
-    /** {@return the file that lists this machine's accounts, or null if none is checked} */
-    public @Nullable Path accountsFile() {
-        return accountsFile;
+    public Set<Exposure> exposures() {
+        return exposures;
+    }
+
+    /** {@return whether clients on other machines may use the listeners that do not encrypt} */
+    public boolean acceptsRemoteWithoutTls() {
+        return config.isTrue(Key.SESSION_REMOTE_WITHOUT_TLS);
     }
 
     /** {@return the record of the handshakes that the host's listeners have refused} */

@@ -47,7 +47,6 @@ import io.stowage.server.snapshot.SnapshotMaker;
 import io.stowage.server.snapshot.SnapshotStore;
 import io.stowage.server.tls.ListenerHost;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -59,7 +58,6 @@ import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Builds and starts a standalone server on a {@link Host}. Steps that can fail quickly come first: port, directory,
@@ -324,7 +322,7 @@ public final class ServerAssembly implements AutoCloseable {
                 ctx.media().aeronDirectoryName(),
                 endpoint == null ? "" : " and UDP " + endpoint);
         host.logSetup(LOGGER);
-        if (udp != null && !udp.isLoopback()) {
+        if (udp != null && !udp.isLoopback() && ctx.sessions().acceptsRemoteWithoutTls()) {
             LOGGER.warn(UdpEndpoint.UNENCRYPTED_WARNING);
         }
         if (ctx.sessions().secrets().isEmpty()) {
@@ -335,15 +333,10 @@ public final class ServerAssembly implements AutoCloseable {
                     ? ""
                     : ", so that the server listens on " + udp.host() + " and not on "
                             + ctx.media().endpoint();
-            // A package's link to the secrets outlives a lost or purged /etc/stowage.
-            final boolean isHealthy = restriction.isEmpty()
-                    && !Files.isSymbolicLink(ctx.directory().resolve("secrets"))
-                    && host.authenticationMonitor().isSingleUserMachine();
-            LOGGER.atLevel(isHealthy ? Level.INFO : Level.WARN)
-                    .log(
-                            "no secrets are configured: any local user is accepted in any role, and remote clients are"
-                                    + " refused{}; run 'stowage init --add-secrets'",
-                            restriction);
+            LOGGER.warn(
+                    "no secrets are configured: any local user is accepted in any role, and remote clients are"
+                            + " refused{}; run 'stowage init --add-secrets'",
+                    restriction);
         }
     }
 

@@ -8,6 +8,8 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.SessionProof;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.UUID;
@@ -126,6 +128,26 @@ class AdmissionTest {
                 .isEqualTo("in");
         assertThat(withoutSecrets.onCredentials(operator, true)).isEqualTo(Admission.Step.ACCEPT);
         assertThat(withSecrets.onCredentials(operator, true)).isEqualTo(Admission.Step.REJECT);
+    }
+
+    @Test
+    void shouldAcceptOnlyLocalClientsWithoutTlsIfSoConfigured() {
+        final Admission admission = new Admission(
+                new UUID(1, OURS),
+                new SessionContext(new HostConfig().set(Key.SESSION_REMOTE_WITHOUT_TLS, false))
+                        .secrets(new Secrets(Map.of(Role.CHUNK, RIGHT))));
+        final ProofFrame proof = proofFrame(OURS, Role.CHUNK, RIGHT);
+
+        assertThat(Arrays.asList(
+                        admission.onProof(proof.claim(), false, NONCE, proof, EMPTY),
+                        admission.onDatagramProof(false, NONCE, proof, true, 0, 1)))
+                .allMatch(refusal -> refusal != null && refusal.detail().contains("must use TLS"));
+        assertThat(Arrays.asList(
+                        admission.onProof(proof.claim(), true, NONCE, proof, EMPTY),
+                        admission.onDatagramProof(true, NONCE, proof, true, 0, 1),
+                        admission.onTlsProof(proof.claim(), false, NONCE, proof),
+                        withSecrets.onProof(proof.claim(), false, NONCE, proof, EMPTY)))
+                .containsOnlyNulls();
     }
 
     private String request(final ClientClaim claim, final boolean isLocal, final FixedSessionCount open) {

@@ -80,7 +80,10 @@ public final class Cluster {
     public void startNew() {
         Shell.run("rm -rf $2; \"$1\" init --dir $2 --tls --members $3", launcher, files, network.memberList());
         for (final Machine machine : machines) {
-            Shell.append(initialFiles(machine).resolve("stowage.conf"), String.join("\n", settings) + "\n");
+            // The workload also has Aeron clients.
+            Shell.append(
+                    initialFiles(machine).resolve("stowage.conf"),
+                    "session.remote-without-tls = true\n" + String.join("\n", settings) + "\n");
         }
         start(files);
     }

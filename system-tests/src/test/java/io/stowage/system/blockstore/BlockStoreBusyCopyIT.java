@@ -47,7 +47,7 @@ class BlockStoreBusyCopyIT {
         BlockStoreFaults.assumePrograms();
         final Path directory = scratch.resolve("server");
         final int port = FreePorts.inARow(10) + 1;
-        Cli.run("init", "--dir", directory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", directory.toString()).text();
         server = BlockStoreIT.serve(directory, port);
         store = BlockStore.on(
                 directory,

@@ -32,7 +32,7 @@ class BlockStoreDepthIT {
         BlockStoreFaults.assumePrograms();
         final Path directory = scratch.resolve("server");
         final int port = FreePorts.inARow(10) + 1;
-        Cli.run("init", "--dir", directory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", directory.toString()).text();
         try (ServerProcess _ = BlockStoreIT.serve(directory, port);
                 DelayingProxy proxy = new DelayingProxy(Duration.ofMillis(5));
                 BlockStore store = BlockStore.on(

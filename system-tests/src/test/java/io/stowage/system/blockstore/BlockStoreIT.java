@@ -28,7 +28,7 @@ class BlockStoreIT {
         BlockStoreFaults.assumePrograms();
         final Path directory = scratch.resolve("server");
         final int port = FreePorts.inARow(10) + 1;
-        Cli.run("init", "--dir", directory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", directory.toString()).text();
         final AtomicReference<ServerProcess> server = new AtomicReference<>(serve(directory, port));
         final Runnable killServer = () -> {
             server.get().kill();

@@ -38,7 +38,7 @@ class BlockStorePrefetchIT {
     void start() {
         BlockStoreFaults.assumePrograms();
         directory = scratch.resolve("server");
-        Cli.run("init", "--dir", directory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", directory.toString()).text();
         server = BlockStoreIT.serve(directory, port);
         store = BlockStore.on(directory, port, scratch, "4G");
         // A chunk that reconnects slowly must not count as failed, which would drop its placements.

@@ -54,7 +54,7 @@ class SpreadRepairIT {
         BlockStoreFaults.assumePrograms();
         final Path directory = scratch.resolve("server");
         final int port = FreePorts.inARow(10) + 1;
-        Cli.run("init", "--dir", directory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", directory.toString()).text();
         server = BlockStoreIT.serve(directory, port);
         store = BlockStore.on(directory, port, scratch, "512M");
         store.daemons.forEach(daemon -> places.put(daemon.chunk(), new Place("zone-1", "rack-1")));

@@ -54,7 +54,7 @@ class AdoptIT {
         System.out.println("seed " + seed + " (repeat it with -Dtests.seed=" + seed + ")");
         final Random random = new Random(seed);
         final Path single = scratch.resolve("single");
-        ServerProcess.run(Program.current(), "init", "--dir", single.toString());
+        ServerProcess.run(Program.current(), "init", "--insecure", "--dir", single.toString());
         final Secrets secrets = SecretsFile.read(single.resolve("secrets"));
         try (FaultClients clients = new FaultClients()) {
             clients.secrets(role -> Objects.requireNonNull(secrets.of(role)));

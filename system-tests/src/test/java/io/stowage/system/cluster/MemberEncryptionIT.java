@@ -154,6 +154,7 @@ class MemberEncryptionIT {
                 scratch.resolve("files"),
                 "cluster.election-timeout=10s",
                 "limits.pools=8",
+                "admin.login=false",
                 "admin.endpoint=0.0.0.0:5700");
     }
 

@@ -46,6 +46,7 @@ class RepeatedLeaderTransferIT {
                 Program.current(),
                 root,
                 "admin.endpoint=localhost",
+                "admin.login=false",
                 "session.timeout=30s",
                 "cluster.election-timeout=5s")) {
             final MemberEndpoints members = MemberEndpoints.parse(fleet.memberList(MemberFleet.MEMBERS));

@@ -128,6 +128,7 @@ class SuspectedLeaderIT {
                 "cluster.startup-canvass-timeout=60s",
                 "media.liveness-timeout=60s",
                 "session.handshake-timeout=1s",
+                "admin.login=false",
                 "admin.endpoint=0.0.0.0:" + ADMIN_PORT);
     }
 

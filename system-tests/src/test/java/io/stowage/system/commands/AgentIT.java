@@ -32,8 +32,8 @@ class AgentIT {
     void shouldBeAcceptedOnceTheServerHasTheRightSecrets() throws IOException, InterruptedException {
         final Path serverDirectory = scratch.resolve("server");
         final Path agentDirectory = scratch.resolve("agent");
-        Cli.run("init", "--dir", serverDirectory.toString()).text();
-        Cli.run("init", "--dir", agentDirectory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", serverDirectory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", agentDirectory.toString()).text();
         final int port = FreePorts.inARow(2);
         final String server = "localhost:" + port;
         final String secrets = agentDirectory.resolve("secrets").toString();
@@ -72,8 +72,8 @@ class AgentIT {
     void shouldReloadSecretsWithoutARestart() throws IOException {
         final Path serverDirectory = scratch.resolve("server");
         final Path agentDirectory = scratch.resolve("agent");
-        Cli.run("init", "--dir", serverDirectory.toString()).text();
-        Cli.run("init", "--dir", agentDirectory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", serverDirectory.toString()).text();
+        Cli.run("init", "--insecure", "--dir", agentDirectory.toString()).text();
         final int port = FreePorts.inARow(2);
 
         try (ServerProcess server = serve(serverDirectory, port);

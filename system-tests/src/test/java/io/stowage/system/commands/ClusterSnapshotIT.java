@@ -60,6 +60,7 @@ class ClusterSnapshotIT {
         final String home = root.resolve("home").toString();
         try (ServerProcess member = ServerProcess.start(
                 "serve",
+                "--insecure",
                 "--dir",
                 home,
                 "--member",

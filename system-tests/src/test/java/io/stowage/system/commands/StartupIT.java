@@ -29,10 +29,8 @@ class StartupIT {
     void shouldWaitForUpUntilItsChunksAreRegistered() throws IOException {
         final Path directory = scratch.resolve("data");
         final String dir = directory.toString();
-        final Path accounts = Files.writeString(scratch.resolve("passwd"), "ada:x:1000:1000::/:/bin/sh\n");
         for (int start = 0; start < 2; start++) {
-            try (ServerProcess up = ServerProcess.start(
-                    "up", "--no-view", "--port", "0", "--dir", dir, "-D", "server.accounts-file=" + accounts)) {
+            try (ServerProcess up = ServerProcess.start("up", "--no-view", "--port", "0", "--dir", dir)) {
                 up.await("Starting on");
                 up.suspend();
                 try (ServerProcess list = ServerProcess.start(
@@ -48,12 +46,6 @@ class StartupIT {
             }
         }
         assertNoWarning(Files.readAllLines(directory.resolve("stowage.log")));
-
-        Files.writeString(accounts, Files.readString(accounts) + "bob:x:1001:1001::/:/bin/sh\n");
-        try (ServerProcess shared =
-                ServerProcess.serveSmall(scratch.resolve("shared"), "server.accounts-file=" + accounts)) {
-            assertThat(shared.await("no secrets are configured")).contains("WARN");
-        }
     }
 
     @Test

@@ -63,7 +63,6 @@ final class ConsoleFixture implements AutoCloseable {
                 .forEach(name -> settings.put("limits." + name, Integer.toString(8 * maxChunks)));
         final StandaloneServer.Context context = ServerSettings.context(Settings.load(null, settings), directory);
         // The page must not depend on how many user accounts the test machine has.
-        context.sessions().accountsFile(directory.resolve("no-accounts"));
         server = StandaloneServer.launch(context);
         connection = ServerConnection.of(server, TIMEOUT_NS);
         operator = BlockingOperator.connect(connection.newSession(Role.OPERATOR), TIMEOUT_NS);

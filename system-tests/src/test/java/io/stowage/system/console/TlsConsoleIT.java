@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.common.config.Settings;
 import io.stowage.engine.state.Limits;
 import io.stowage.faults.Subprocess;
+import io.stowage.server.admin.AdminLogin;
+import io.stowage.server.session.Secrets;
 import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.Cli;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -18,10 +21,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Opens the console through the TLS listener in a real browser. */
+/** Opens the console with a login, through either listener, in a real browser. */
 @Tag("slow")
 @Timeout(300)
 class TlsConsoleIT {
+    @Test
+    void shouldWorkOnTheAdminListenerAtAnAddressThatIncludesTheLogin(@TempDir final Path directory) throws IOException {
+        Subprocess.assumeInstalled("chromium", "chromedriver");
+        final Settings settings = Settings.load(
+                null, Map.of("server.endpoint", "", "admin.endpoint", "127.0.0.1:0", "media.liveness-timeout", "60s"));
+        final Secrets secrets = Secrets.generate(new SecureRandom());
+        try (StandaloneServer server =
+                        StandaloneServer.launch(ServerSettings.context(settings, directory.resolve("data"))
+                                .limits(Limits.small())
+                                .secrets(secrets)
+                                .needsAdminLogin(true));
+                Browser browser = Objects.requireNonNull(Browser.start(directory.resolve("browser")))) {
+            browser.open(AdminLogin.includedIn(Objects.requireNonNull(server.adminUrl()), secrets) + '/');
+
+            browser.awaitText("body", "NO_CHUNKS");
+            assertThat(browser.run("return import('./console/server.js').then(server => server.ask({ask: 'refusals'}))")
+                            .has("answer"))
+                    .isTrue();
+        }
+    }
+
     @Test
     void shouldWorkWithAPasswordThatCannotChangeAnything(@TempDir final Path directory) throws IOException {
         Subprocess.assumeInstalled("chromium", "chromedriver");

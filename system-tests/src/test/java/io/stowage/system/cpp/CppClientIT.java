@@ -323,7 +323,7 @@ class CppClientIT {
 
     /** Starts a server, and returns its datagram endpoint. */
     private String startServer(final Path data, final int port) {
-        Cli.run("init", "--dir", data.toString()).text();
+        Cli.run("init", "--insecure", "--dir", data.toString()).text();
         started.add(serve(data.toString(), port));
         return "localhost:" + (port + 1);
     }
@@ -338,7 +338,7 @@ class CppClientIT {
         // given
         final String data = scratch.resolve("data").toString();
         final int port = FreePorts.inARow(2);
-        Cli.run("init", "--dir", data).text();
+        Cli.run("init", "--insecure", "--dir", data).text();
         final Path log = scratch.resolve("daemon.log");
         final Process daemon = daemon(log, "localhost:" + (port + 1), Path.of(data));
         try {

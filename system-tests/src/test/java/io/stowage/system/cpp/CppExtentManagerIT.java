@@ -135,7 +135,7 @@ class CppExtentManagerIT {
         // given
         final Authority authority = new Authority(scratch.resolve("authority"));
         final int port = FreePorts.inARow(3);
-        Cli.run("init", "--dir", data()).text();
+        Cli.run("init", "--insecure", "--dir", data()).text();
         final String[] settings = settings(authority.server(), authority, port + 2);
         keep(ServerProcess.serve(Program.current().with(settings), Path.of(data()), port))
                 .awaitServing();

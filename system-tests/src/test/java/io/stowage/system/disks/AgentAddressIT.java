@@ -123,7 +123,7 @@ class AgentAddressIT {
     }
 
     private void serve(final String host) {
-        Cli.run("init", "--dir", directory("server")).text();
+        Cli.run("init", "--insecure", "--dir", directory("server")).text();
         start("server", "serve", "--dir", directory("server"), "-D", "server.endpoint=" + host + ":5707")
                 .awaitServing();
     }

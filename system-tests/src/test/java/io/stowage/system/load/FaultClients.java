@@ -89,7 +89,7 @@ public final class FaultClients implements AutoCloseable {
         return new FaultClients(CAPACITY_BYTES, null, livenessNs);
     }
 
-    /** Sets the secret of each role for sessions created from now on. An empty array means no secret. */
+    /** Sets the secret of each role for sessions created from now on. With an empty array, the SDK finds that of a local server. */
     public void secrets(final Function<Role, byte[]> byRole) {
         secrets = byRole;
     }
@@ -97,12 +97,15 @@ public final class FaultClients implements AutoCloseable {
     /** Returns the context for a new session with the given role. */
     public SessionContext session(final String channel, final Role role) {
         final SessionContext session = new SessionContext()
-                .secretSupplier(secrets.apply(role)::clone)
                 .aeron(aeron)
                 .channel(channel)
                 .role(role)
                 .connectTimeoutNs(CONNECT_TIMEOUT_NS)
                 .errorHandler(expected -> {});
+        final byte[] secret = secrets.apply(role);
+        if (secret.length > 0) {
+            session.secretSupplier(secret::clone);
+        }
         return hasCustomResolver ? session.responseChannel(LOOPBACK) : session;
     }
 

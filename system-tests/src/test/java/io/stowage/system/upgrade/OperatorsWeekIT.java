@@ -226,6 +226,8 @@ class OperatorsWeekIT {
             return Cli.parse(Cli.run("health", "--json", "--dir", operator()).out())
                     .get("findings")
                     .valueStream()
+                    // The week keeps the last release's configuration, which has no login.
+                    .filter(finding -> !finding.get("code").asString().equals("ACCESS_UNPROTECTED"))
                     .toList();
         }
 

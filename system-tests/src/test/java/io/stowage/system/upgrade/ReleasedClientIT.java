@@ -73,6 +73,6 @@ class ReleasedClientIT {
     }
 
     private ServerProcess start(final Program program, final int port) {
-        return ServerProcess.serve(program.small(), scratch.resolve("server"), port);
+        return ServerProcess.serveWithoutSecrets(program.small(), scratch.resolve("server"), port);
     }
 }

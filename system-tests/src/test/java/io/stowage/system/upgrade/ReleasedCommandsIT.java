@@ -41,7 +41,7 @@ class ReleasedCommandsIT {
     }
 
     private void useServer(final Program commands, final Program server) {
-        try (ServerProcess process = ServerProcess.serve(server.small(), scratch.resolve("server"), 0)) {
+        try (ServerProcess process = ServerProcess.serveWithoutSecrets(server.small(), scratch.resolve("server"), 0)) {
             final String channel = process.awaitChannel();
             final String endpoint = channel.substring(channel.indexOf('=') + 1);
             new Commands(commands, server, List.of("--connect", endpoint), scratch).runAll();

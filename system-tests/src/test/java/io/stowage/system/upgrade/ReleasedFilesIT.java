@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.common.config.Settings;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
@@ -77,6 +78,7 @@ class ReleasedFilesIT {
 
         final Map<String, String> expected = byKey(recording.settings());
         expected.putAll(NEW_DEFAULTS);
+        expected.keySet().removeAll(Settings.REMOVED_KEYS);
         assertThat(byKey(now)).containsAllEntriesOf(expected);
     }
 

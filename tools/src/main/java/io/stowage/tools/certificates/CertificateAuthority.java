@@ -126,7 +126,7 @@ public final class CertificateAuthority {
             throw MissingFile.of(
                     keyIn(root),
                     "there is no file " + keyIn(root)
-                            + "; use the --dir that 'stowage init --tls' wrote, or name the CA with --ca-cert and --ca-key");
+                            + "; use the --dir that 'stowage init' wrote, or name the CA with --ca-cert and --ca-key");
         }
         return authority;
     }

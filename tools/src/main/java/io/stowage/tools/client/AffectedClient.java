@@ -81,7 +81,7 @@ record AffectedClient(ClientRow row, @Nullable NodeRow node, RevocationKind caus
         final List<String> steps = new ArrayList<>();
         steps.add("To give it access, run 'stowage client issue "
                 + (cause == RevocationKind.SHARED ? "NAME" : "NEW-NAME") + " --role " + roleAndScope()
-                + "' on the output of 'init --tls', and restart it with those files.");
+                + "' on the output of 'init', and restart it with those files.");
         if (hasCertificate()) {
             return steps;
         }

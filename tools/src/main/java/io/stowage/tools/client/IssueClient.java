@@ -29,8 +29,7 @@ import picocli.CommandLine.Spec;
 /** {@code stowage client issue}: writes the directory of a named client. It needs the CA's key, and no server. */
 @Command(
         name = "issue",
-        description =
-                "Write the directory clients/NAME, with a certificate of its own, below the --dir of 'init --tls'.",
+        description = "Write the directory clients/NAME, with a certificate of its own, below the --dir of 'init'.",
         footer = {
             "",
             "A person: stowage client issue ada --role operator --dir files",

@@ -33,7 +33,7 @@ abstract class AdoptionCommand implements Runnable {
             names = "--certificates",
             paramLabel = "DIR",
             description =
-                    "Where the old certificates or the CA are: the output of 'init --tls', or a data directory. Default: beside"
+                    "Where the old certificates or the CA are: the output of 'init', or a data directory. Default: beside"
                             + " --from, --config and --secrets.")
     private @Nullable Path certificates;
 

@@ -43,9 +43,10 @@ import picocli.CommandLine.Spec;
 final class ClusterUp implements Runnable {
     /**
      * Makes idle threads sleep. All members and their clients share one machine, and polling every 100 us would use two
-     * of its CPUs.
+     * of its CPUs. Without encryption, the machine's other users could forge the members' traffic.
      */
-    private static final Map<Key, String> SHARED_MACHINE = Map.of(Key.SERVER_IDLE, IdleStrategyKind.SLEEP.toString());
+    private static final Map<Key, String> SHARED_MACHINE =
+            Map.of(Key.SERVER_IDLE, IdleStrategyKind.SLEEP.toString(), Key.CLUSTER_ENCRYPTION, "required");
 
     private static final int PORT_STEP = 10;
     private static final int MAX_MEMBERS = 5;

@@ -56,7 +56,9 @@ public final class ConnectOptions {
     @Option(
             names = "--secrets",
             paramLabel = "FILE",
-            description = "File with the secret of the role. Default: 'secrets' in the data directory, if it exists.")
+            description =
+                    "File with the secret of the role. Default: 'secrets' in the data directory, else the secrets of"
+                            + " your own server on this machine.")
     private @Nullable Path secretsFile;
 
     @Mixin
@@ -173,16 +175,17 @@ public final class ConnectOptions {
         if (requested.isEmpty() && directory.isSpecified() && !MediaDriverProcess.isAlive(aeronDirectory)) {
             directory.requireExists();
             final LocalServerAddress own = LocalServerAddress.of(path, aeronDirectory, settings);
+            final Target target = Target.udp(own.endpoint(), true, path);
             return ServerConnection.open(
-                    Target.udp(own.endpoint(), true, path),
+                    target,
                     timeoutNs,
-                    secrets(path, settings),
+                    secrets(path, settings).orThoseOf(target),
                     clusterId == null ? own.clusterId() : clusterId);
         }
         // With an explicit --dir, never fall back to another server, even if this one is just exiting.
         final String server = requested.isEmpty() && directory.isSpecified() ? Protocol.IPC_CHANNEL : requested;
-        return ServerConnection.open(
-                Target.choose(server, path, aeronDirectory), timeoutNs, secrets(path, settings), clusterId);
+        final Target target = Target.choose(server, path, aeronDirectory);
+        return ServerConnection.open(target, timeoutNs, secrets(path, settings).orThoseOf(target), clusterId);
     }
 
     /** Like {@link #open}, but with the servers and certificates of a named client's directory, and without role secrets. */

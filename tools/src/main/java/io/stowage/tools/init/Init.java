@@ -40,18 +40,17 @@ import picocli.CommandLine.Spec;
 
 /**
  * {@code stowage init}: prepares a data directory with a cluster UUID, the roles' secrets, a configuration file and
- * optionally certificates. It overwrites no file, except when it renews certificates.
+ * certificates. It overwrites no file, except when it renews certificates.
  */
 @Command(
         name = "init",
         description =
-                "Prepare a data directory: cluster UUID, secrets, configuration file and, with --tls, certificates.",
+                "Prepare a data directory for remote clients: cluster UUID, secrets, certificates and configuration.",
         footer = {
             "",
-            "Required for remote clients: without secrets, a server accepts only local connections.",
-            "Copy one file to each other machine, as 'secrets' in its data directory: secrets.agent to storage nodes,",
-            "secrets.extent-manager to extent managers, and secrets.operator to administrators' machines.",
-            "A secure cluster:  stowage init --dir files --tls --members 0=alpha:5710,1=beta:5710,2=gamma:5710"
+            "Copy one directory below clients/ to each other machine: agent to storage nodes, extent-manager to extent",
+            "managers, and operator to administrators' machines. Remote clients without TLS are refused.",
+            "A cluster:  stowage init --dir files --members 0=alpha:5710,1=beta:5710,2=gamma:5710"
         })
 public final class Init implements Runnable {
     @Spec
@@ -125,12 +124,18 @@ public final class Init implements Runnable {
         final UUID cluster = clusterId == null ? UUID.randomUUID() : clusterId;
         final TlsEndpoint endpoint = tls.isWanted() ? tls.ownEndpoint() : null;
         final TlsSetup setup = endpoint == null ? null : setup(path, cluster, List.of(endpoint));
-        final Map<Key, String> values = new EnumMap<>(Map.of(Key.SERVER_CLUSTER_ID, cluster.toString()));
+        final Map<Key, String> values = accessSettings(setup != null);
+        values.put(Key.SERVER_CLUSTER_ID, cluster.toString());
         final Secrets generated = Secrets.generate(new SecureRandom());
         SecretsFile.write(secrets, generated);
         MachineSecrets.write(path, generated);
         if (setup != null && endpoint != null) {
             values.putAll(setup.settings(endpoint));
+            if (setup.isOwn() && !tls.hasNames()) {
+                // The host name may not last, as in a container.
+                values.put(
+                        Key.CLIENT_CONNECT, TlsSetup.connect(List.of(new TlsEndpoint("localhost", endpoint.port()))));
+            }
             setup.writeServer(path, endpoint);
             setup.writeShared(path, generated);
         }
@@ -186,11 +191,13 @@ public final class Init implements Runnable {
     }
 
     private void addSecrets() {
-        if (clusterId != null || members != null || tls.isWanted()) {
+        if (clusterId != null || members != null || tls.hasCertificateOptions() || !tls.isWanted()) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--add-secrets is for a server that exists: leave out "
-                            + (tls.isWanted() ? "--tls" : "--cluster and --members"));
+                            + (clusterId == null && members == null
+                                    ? "--tls and --insecure"
+                                    : "--cluster and --members"));
         }
         final Path path = directory.path();
         final LateSecrets.Written written =
@@ -218,7 +225,7 @@ public final class Init implements Runnable {
         printClientSecretsFiles(terminal, path);
         terminal.line("A running server requires them within seconds; existing sessions stay open until it stops.");
         warnings.forEach(terminal::line);
-        terminal.line("Commands and agents that use this data directory find the secrets by themselves.");
+        terminal.line("This user's commands, agents and Java programs on this machine find the secrets by themselves.");
     }
 
     private void initMembers(final Path path, final MemberEndpoints endpoints) {
@@ -228,8 +235,8 @@ public final class Init implements Runnable {
                 : List.of();
         final TlsSetup setup = tls.isWanted() ? setup(path, cluster, listeners) : null;
         final Secrets secrets = Secrets.generate(new SecureRandom()).withMembers(new SecureRandom(), endpoints.ids());
-        final List<Path> directories = MemberFiles.write(
-                path, endpoints, cluster, member -> setup == null ? Map.of() : memberSettings(setup, member), secrets);
+        final List<Path> directories =
+                MemberFiles.write(path, endpoints, cluster, member -> memberSettings(setup, member), secrets);
         if (setup != null) {
             for (int i = 0; i < directories.size(); i++) {
                 setup.writeServer(directories.get(i), listeners.get(i));
@@ -254,10 +261,23 @@ public final class Init implements Runnable {
         terminal.line("To run it as a service of an installed package instead: sudo stowage-setup member DIR");
     }
 
-    private static Map<Key, String> memberSettings(final TlsSetup setup, final MemberEndpoints.Member member) {
-        final Map<Key, String> values = setup.settings(TlsSetup.endpointOf(member));
-        values.put(Key.CLUSTER_ENCRYPTION, "required");
+    private static Map<Key, String> memberSettings(
+            final @Nullable TlsSetup setup, final MemberEndpoints.Member member) {
+        final Map<Key, String> values = accessSettings(setup != null);
+        values.put(Key.CLUSTER_ENCRYPTION, setup == null ? "off" : "required");
+        if (setup != null) {
+            values.putAll(setup.settings(TlsSetup.endpointOf(member)));
+        }
         return values;
+    }
+
+    /** Both choices are written down, because a configuration that lacks them is taken for one of an earlier version. */
+    private static Map<Key, String> accessSettings(final boolean isSecure) {
+        return new EnumMap<>(Map.of(
+                Key.ADMIN_LOGIN,
+                Boolean.toString(isSecure),
+                Key.SESSION_REMOTE_WITHOUT_TLS,
+                Boolean.toString(!isSecure)));
     }
 
     private static void describeClients(

@@ -1,7 +1,6 @@
 package io.stowage.tools.init;
 
 import io.stowage.codecs.wire.Protocol;
-import io.stowage.common.text.ToolException;
 import io.stowage.server.tls.TlsEndpoint;
 import io.stowage.tools.certificates.CertificateAuthority;
 import io.stowage.tools.certificates.Renewal;
@@ -26,9 +25,15 @@ final class TlsInitOptions {
 
     @Option(
             names = "--tls",
-            description =
-                    "Enable TLS: create a CA, a certificate for each server, and a directory below clients/ for each client role.")
-    private boolean isWanted;
+            description = "The default: create a CA, a certificate for each server, and a directory below clients/ for"
+                    + " each client role.")
+    private boolean isNamed;
+
+    @Option(
+            names = "--insecure",
+            description = "Create only secrets: no TLS, no encryption between members, and no login for the console and"
+                    + " metrics.")
+    private boolean isInsecure;
 
     @Option(
             names = "--tls-name",
@@ -64,7 +69,16 @@ final class TlsInitOptions {
     private boolean isRenewal;
 
     boolean isWanted() {
-        return isWanted;
+        return !isInsecure;
+    }
+
+    /** Returns whether the command line has any option about the certificates of a new server. */
+    boolean hasCertificateOptions() {
+        return isNamed || !names.isEmpty() || caCertificate != null || caKey != null || days != null;
+    }
+
+    boolean hasNames() {
+        return !names.isEmpty();
     }
 
     boolean isRenewal() {
@@ -72,8 +86,8 @@ final class TlsInitOptions {
     }
 
     void check() {
-        if (!isWanted && !isRenewal && (!names.isEmpty() || caCertificate != null || caKey != null || days != null)) {
-            throw usageError("--tls-name, --ca-cert, --ca-key and --days need --tls");
+        if (isInsecure && (isRenewal || hasCertificateOptions())) {
+            throw usageError("--insecure creates no certificates; leave it out, or the options for them");
         }
         if (caKey != null && caCertificate == null) {
             throw usageError("--ca-key needs --ca-cert");
@@ -99,7 +113,7 @@ final class TlsInitOptions {
 
     /**
      * Returns the TLS endpoint of a standalone server: the first {@code --tls-name} or else this machine's host name,
-     * with the default port.
+     * with the default port. If that name does not resolve, it is localhost.
      */
     TlsEndpoint ownEndpoint() {
         try {
@@ -109,8 +123,7 @@ final class TlsInitOptions {
                             : names.getFirst().strip().replaceAll("^\\[|]$", ""),
                     Protocol.DEFAULT_TLS_PORT);
         } catch (final UnknownHostException e) {
-            throw new ToolException(
-                    "this machine's host name does not resolve; name the server with --tls-name HOST", e);
+            return new TlsEndpoint("localhost", Protocol.DEFAULT_TLS_PORT);
         }
     }
 

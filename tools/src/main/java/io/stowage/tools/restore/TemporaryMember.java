@@ -18,7 +18,9 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -28,8 +30,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a temporary single-member cluster just long enough to take a snapshot. It binds only to loopback, and uses
- * neither the configured listeners nor secrets.
+ * Runs a temporary single-member cluster just long enough to take a snapshot. It binds only to loopback, uses
+ * none of the configured listeners, and has secrets that no other process knows.
  */
 public final class TemporaryMember {
     /**
@@ -71,8 +73,10 @@ public final class TemporaryMember {
         own.put(Key.CLUSTER_JOURNAL, "true");
         own.put(Key.SERVER_SECRETS_FILE, "");
         own.put(Key.SERVER_CPUS, "");
+        final SecureRandom random = new SecureRandom();
         final ClusterMemberContext context = ServerSettings.memberContext(
                         settings.withoutListeners().with(own), directory, NUMBER)
+                .secrets(Secrets.generate(random).withMembers(random, List.of(NUMBER)))
                 .upgradePolicy(upgrade)
                 .firstState(first)
                 .firstStateIsCopy(isCopy);
@@ -94,8 +98,10 @@ public final class TemporaryMember {
      * is created with the first session.
      */
     private static void beginState(final ClusterMember member) {
-        try (ServerConnection connection =
-                ServerConnection.toMembers(member.context().members(), SESSION_LIMIT_NS, Secrets.NONE)) {
+        try (ServerConnection connection = ServerConnection.toMembers(
+                member.context().members(),
+                SESSION_LIMIT_NS,
+                member.context().sessions().secrets())) {
             BlockingOperator.connect(connection.newSession(Role.OPERATOR), SESSION_LIMIT_NS)
                     .close();
         }

@@ -101,7 +101,8 @@ public final class Serve implements Runnable {
                 StartupLock startup = StartupLock.acquire(directory);
                 ReadinessReporter readiness = ReadinessReporter.start();
                 ExitDeadline deadline = ExitDeadline.start("server", terminal);
-                StandaloneServer server = StandaloneServer.launch(ServerSettings.context(settings, directory)
+                ServerAccess access = options.access(settings, directory);
+                StandaloneServer server = access.launch(ServerSettings.context(settings, directory)
                         .startAfresh(afresh)
                         .errorHandler(deadline))) {
             if (afresh.length > 0) {
@@ -135,7 +136,8 @@ public final class Serve implements Runnable {
                 StartupLock startup = StartupLock.acquire(directory);
                 ReadinessReporter readiness = ReadinessReporter.start();
                 ExitDeadline deadline = ExitDeadline.start("member", terminal);
-                ClusterMember server = ClusterMember.launch(ServerSettings.memberContext(settings, directory, member)
+                ServerAccess access = options.access(settings, directory);
+                ClusterMember server = access.launch(ServerSettings.memberContext(settings, directory, member)
                         .hasServedBefore(record.exists())
                         .errorHandler(deadline))) {
             terminal.line("member " + server.memberId() + " of cluster "

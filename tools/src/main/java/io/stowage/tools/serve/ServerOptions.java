@@ -6,6 +6,8 @@ import io.stowage.server.config.Key;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.settings.DataDirectory;
+import io.stowage.tools.settings.NewDirectory;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A picocli mixin with the options shared by {@code up} and {@code serve}: data directory, port and time limit. */
+/** A picocli mixin with the options shared by {@code up} and {@code serve}: data directory, port, access and time limit. */
 public final class ServerOptions {
     private static final int PORT_MAX = 65_535;
 
@@ -34,7 +36,21 @@ public final class ServerOptions {
     @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
+    @Option(
+            names = "--insecure",
+            description =
+                    "Create no secrets for a new data directory. Every user of this machine then has full access.")
+    private boolean isInsecure;
+
     public ServerOptions() {}
+
+    /** Prepares the access to the server of a data directory. The caller closes the result after the server. */
+    public ServerAccess access(final Settings settings, final Path path) {
+        if (isInsecure && !NewDirectory.lacksSecrets(settings, path)) {
+            Invocation.of(spec).terminal().error("warning: " + path + " has secrets, so --insecure has no effect");
+        }
+        return ServerAccess.prepare(settings, path, isInsecure);
+    }
 
     /** Returns the options that select the data directory. */
     public DataDirectory directory() {

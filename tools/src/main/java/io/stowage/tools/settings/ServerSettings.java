@@ -181,10 +181,6 @@ public final class ServerSettings {
         } else {
             sessions.awaitSecretsFile(file);
         }
-        final String accounts = settings.string(Key.SERVER_ACCOUNTS_FILE);
-        if (!accounts.isEmpty()) {
-            sessions.accountsFile(directory.resolve(accounts));
-        }
     }
 
     /**
@@ -193,7 +189,7 @@ public final class ServerSettings {
      * <p>The packages and {@code serve --config-dir} link the secrets together with the configuration, whether they exist or
      * not. If that directory has the configuration, it is mounted, and missing secrets mean that there are none.
      */
-    private static boolean expectsSecrets(final Path directory) {
+    static boolean expectsSecrets(final Path directory) {
         final Path secrets = linkTarget(directory.resolve(DataDirectory.SECRETS));
         if (Files.exists(secrets, LinkOption.NOFOLLOW_LINKS)) {
             return true;
@@ -205,7 +201,7 @@ public final class ServerSettings {
     }
 
     /** Follows one link, and returns any other path unchanged. */
-    private static Path linkTarget(final Path path) {
+    static Path linkTarget(final Path path) {
         try {
             return Files.isSymbolicLink(path) ? path.resolveSibling(Files.readSymbolicLink(path)) : path;
         } catch (final IOException e) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * operating system releases it if the server dies. It is only a hint: a server starts even if it cannot take it.
  */
 public final class StartupLock implements AutoCloseable {
-    private static final String FILE = "startup.lock";
+    static final String FILE = "startup.lock";
     /** A command that tests the lock holds it for a moment. */
     private static final int ATTEMPTS = 20;
 

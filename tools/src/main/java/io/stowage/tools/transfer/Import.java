@@ -20,6 +20,7 @@ import io.stowage.server.host.HostDirectory;
 import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.settings.DataDirectory;
+import io.stowage.tools.settings.NewDirectory;
 import io.stowage.tools.settings.ServerSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -105,6 +106,9 @@ public final class Import implements Runnable {
         final Imported imported;
         try {
             imported = fill(context);
+            if (NewDirectory.lacksSecrets(settings, path)) {
+                NewDirectory.createSecrets(path);
+            }
             moveIntoPlace(work, path);
         } finally {
             IoUtil.delete(work.toFile(), true);

@@ -8,6 +8,7 @@ import io.stowage.common.config.Settings;
 import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
+import io.stowage.server.admin.AdminLogin;
 import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.agent.AgentOptions;
 import io.stowage.tools.cli.Invocation;
@@ -16,6 +17,7 @@ import io.stowage.tools.cli.ProcessOutput;
 import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.serve.Serve;
+import io.stowage.tools.serve.ServerAccess;
 import io.stowage.tools.serve.ServerOptions;
 import io.stowage.tools.settings.ServerSettings;
 import io.stowage.tools.settings.StartupLock;
@@ -64,12 +66,13 @@ public final class Up implements Runnable {
         final Settings settings = serverOptions.settings();
         final Path directory = serverOptions.directory().create();
         try (Running running = serverOptions.running();
-                StartupLock startup = StartupLock.acquire(directory)) {
+                StartupLock startup = StartupLock.acquire(directory);
+                ServerAccess access = serverOptions.access(settings, directory)) {
             Logs.toFile(directory.resolve(LOG));
             ProcessOutput.start();
             terminal.line("Starting on " + directory + " (log: " + LOG + " there)");
             terminal.flush();
-            final StandaloneServer server = StandaloneServer.launch(ServerSettings.context(settings, directory));
+            final StandaloneServer server = access.launch(ServerSettings.context(settings, directory));
             try (server;
                     ServerConnection connection = ServerConnection.of(server, TIMEOUT_NS);
                     BlockingOperator operator = connection.operator()) {
@@ -82,7 +85,7 @@ public final class Up implements Runnable {
                     if (agent.isSettled()) {
                         firstStart.sizeExtents(agent);
                         startup.release();
-                        welcome(terminal, agent, directory, server.adminUrl());
+                        welcome(terminal, agent, directory, adminAddress(server));
                         serve(terminal, running, operator, agent, server);
                     }
                 }
@@ -130,6 +133,13 @@ public final class Up implements Runnable {
                         + agent.chunks().getFirst().problem() + "); see " + LOG + " in the data directory");
             }
         }
+    }
+
+    private static @Nullable String adminAddress(final StandaloneServer server) {
+        final String url = server.adminUrl();
+        return url != null && server.context().needsAdminLogin()
+                ? AdminLogin.includedIn(url, server.context().sessions().secrets())
+                : url;
     }
 
     private static void welcome(

@@ -99,7 +99,8 @@ public final class ClusterTransportConnect implements TransportConnect {
         } catch (final AuthenticationException refused) {
             throw fail(new StowageException(
                     "the cluster refused the session: "
-                            + ResultText.of(ResultCode.NOT_AUTHORISED, Reason.CREDENTIALS_WRONG, 0, 0),
+                            + ResultText.of(ResultCode.NOT_AUTHORISED, Reason.CREDENTIALS_WRONG, 0, 0)
+                            + ". If the members accept remote clients only over TLS, use a tls: channel",
                     ResultCode.NOT_AUTHORISED,
                     Reason.CREDENTIALS_WRONG));
         } catch (final ClusterException refused) {

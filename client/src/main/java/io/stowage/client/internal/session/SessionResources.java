@@ -1,5 +1,6 @@
 package io.stowage.client.internal.session;
 
+import io.aeron.CommonContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.frame.CommandIdentity;
 import io.stowage.client.internal.address.ClusterMembers;
@@ -80,10 +81,14 @@ public final class SessionResources implements AutoCloseable {
             }
             // Start resolving the names now, so that the first poll can already send a request.
             EndpointChannel.DATAGRAM.parse(channel).forEach(NameCache.shared()::prefetch);
+            settings.defaultToSecretOf(() -> channel);
         } else if (ServerChannel.isTls(channel)) {
             EndpointChannel.TLS.parse(channel).forEach(NameCache.shared()::prefetch);
         } else {
             aeron.open(deadline);
+            settings.defaultToSecretOf(() -> channel.startsWith(CommonContext.IPC_CHANNEL)
+                    ? aeron.client().context().aeronDirectoryName()
+                    : channel);
         }
     }
 

@@ -4,6 +4,7 @@ import io.aeron.CommonContext;
 import io.stowage.client.StowageException;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.frame.CommandIdentity;
+import io.stowage.client.internal.address.LocalServers;
 import io.stowage.client.internal.address.ResponseChannel;
 import io.stowage.client.internal.connection.ReplyIdleStrategy;
 import io.stowage.client.internal.connection.TlsConnections;
@@ -232,6 +233,13 @@ public final class SessionSettings {
         final SecretsInFile secrets = new SecretsInFile(file);
         secretSupplier(() -> secrets.of(role));
         secretsFile = secrets;
+    }
+
+    /** Unless the application has given a secret, uses that of this user's server at an address; see {@link LocalServers}. */
+    public void defaultToSecretOf(final Supplier<String> address) {
+        if (!hasSecret) {
+            secret = () -> LocalServers.secret(address.get(), role);
+        }
     }
 
     public boolean hasSecret() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -54,6 +55,9 @@ public final class Settings {
     private static final Pattern SERVICE_LINK = Pattern.compile(
             "STOWAGE_(.+_)?(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)=.*"
                     + "|STOWAGE_(.+_)?PORT=(tcp|udp|sctp)://.*");
+
+    /** The keys that no longer exist. A configuration file that has one must still load after an upgrade. */
+    public static final Set<String> REMOVED_KEYS = Set.of("server.accounts-file");
 
     private final Map<Key, Setting> byKey;
 
@@ -399,6 +403,10 @@ public final class Settings {
         HoconFile.read(file, warnings).entrySet().forEach(entry -> {
             final String path = entry.getKey().replace("\"", "");
             final String where = entry.getValue().origin().description().replaceFirst(": ([0-9]+)$", ":$1");
+            if (REMOVED_KEYS.contains(path)) {
+                warnings.add(where + ": " + path + " no longer exists; delete it");
+                return;
+            }
             final Key key = Key.ofPath(path).orElseThrow(() -> unknown(path, where));
             found.put(key, new Setting(rawValue(key, entry.getValue()), where));
         });
@@ -408,6 +416,7 @@ public final class Settings {
         environment.forEach((variable, value) -> {
             if (variable.startsWith(VARIABLE_PREFIX)
                     && !OTHER_VARIABLES.contains(variable)
+                    && !isOfRemovedKey(variable)
                     && !SERVICE_LINK.matcher(variable + "=" + value).matches()) {
                 final Key key = Stream.of(Key.values())
                         .filter(known -> known.variable().equals(variable))
@@ -416,6 +425,11 @@ public final class Settings {
                 found.put(key, new Setting(rawValue(key, value), "environment " + variable));
             }
         });
+    }
+
+    private static boolean isOfRemovedKey(final String variable) {
+        return REMOVED_KEYS.stream()
+                .anyMatch(path -> variable.equalsIgnoreCase(VARIABLE_PREFIX + path.replaceAll("[.-]", "_")));
     }
 
     private static void addPaths(

@@ -1,5 +1,6 @@
 package io.stowage.common.connect;
 
+import io.stowage.client.internal.address.LocalServers;
 import io.stowage.codecs.Role;
 import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.session.Secrets;
@@ -7,6 +8,8 @@ import io.stowage.server.session.SecretsFile;
 import io.stowage.server.session.SessionContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,28 +17,42 @@ import org.jspecify.annotations.Nullable;
  * rotated.
  */
 public final class ClientSecrets {
-    private final @Nullable Path file;
+    private final Supplier<@Nullable Path> source;
     private volatile Secrets last;
     private volatile boolean usesServerSecret;
 
-    private ClientSecrets(final @Nullable Path file, final Secrets last) {
-        this.file = file;
+    private ClientSecrets(final Supplier<@Nullable Path> source, final Secrets last) {
+        this.source = source;
         this.last = last;
     }
 
     /** Uses the secrets of a server in this process, following changes to its secrets file. */
     static ClientSecrets of(final SessionContext server) {
-        return new ClientSecrets(server.secretsFile(), server.secrets());
+        return new ClientSecrets(server::secretsFile, server.secrets());
     }
 
     /** Uses fixed secrets, for a short-lived command. */
     public static ClientSecrets of(final Secrets secrets) {
-        return new ClientSecrets(null, secrets);
+        return new ClientSecrets(() -> null, secrets);
     }
 
     /** Uses the secrets in a file. Unless {@code isRequired} is true, the file need not exist yet. */
     public static ClientSecrets fromFile(final Path file, final boolean isRequired) {
-        return new ClientSecrets(file, isRequired || Files.exists(file) ? SecretsFile.read(file) : Secrets.NONE);
+        return new ClientSecrets(() -> file, isRequired || Files.exists(file) ? SecretsFile.read(file) : Secrets.NONE);
+    }
+
+    /** Returns these secrets if there are any. Otherwise falls back on those of the target, if this user runs it on this machine. */
+    public ClientSecrets orThoseOf(final Target target) {
+        if (!last.isEmpty()) {
+            return this;
+        }
+        final String address = Objects.requireNonNullElse(target.aeronDirectory(), target.channel());
+        return new ClientSecrets(
+                () -> {
+                    final Path own = source.get();
+                    return own != null && Files.exists(own) ? own : LocalServers.secretsFile(address);
+                },
+                last);
     }
 
     /**
@@ -43,6 +60,7 @@ public final class ClientSecrets {
      * readable contents.
      */
     byte[] of(final Role role) {
+        final Path file = source.get();
         if (file != null && Files.exists(file)) {
             try {
                 last = SecretsFile.read(file);

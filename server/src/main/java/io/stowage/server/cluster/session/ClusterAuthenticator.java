@@ -1,5 +1,6 @@
 package io.stowage.server.cluster.session;
 
+import io.aeron.Aeron;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.stowage.codecs.wire.SessionProof;
@@ -8,6 +9,7 @@ import io.stowage.server.session.ClientClaim;
 import io.stowage.server.session.ClientIdentity;
 import io.stowage.server.session.ConnectFrame;
 import io.stowage.server.session.ProofFrame;
+import io.stowage.server.session.Refusal;
 import io.stowage.server.session.SessionContext;
 import java.util.LinkedHashMap;
 import java.util.UUID;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The messages are those of a standalone server: {@code ConnectRequest}, {@code Challenge} and
  * {@code ChallengeResponse}. The client's address is not available here. Without secrets, all clients are therefore
- * accepted if all members are on loopback, and none otherwise.
+ * accepted if all members are on loopback, and none otherwise. For the same reason, every client counts as remote
+ * unless all members are on loopback.
  */
 public final class ClusterAuthenticator implements Authenticator {
     /**
@@ -139,6 +142,14 @@ public final class ClusterAuthenticator implements Authenticator {
             handshake.isProved = hasValidProof(sessionId, handshake, encodedCredentials);
             if (!handshake.isProved && isResponseFrom(handshake.claim, encodedCredentials)) {
                 recordRefusal(handshake.claim);
+            }
+            // A request to copy the log opens no session, and the members' encryption covers it.
+            if (handshake.isProved && sessionId != Aeron.NULL_VALUE) {
+                final Refusal refusal = admission.withoutTls(isLocal, handshake.identity);
+                if (refusal != null) {
+                    handshake.isProved = false;
+                    settings.refusals().note(handshake.claim, NO_ADDRESS, refusal);
+                }
             }
         }
     }

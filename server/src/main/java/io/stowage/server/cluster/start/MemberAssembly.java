@@ -144,6 +144,7 @@ public final class MemberAssembly implements AutoCloseable {
                 ctx.members(),
                 ctx.memberId());
         status.encryption(encryption);
+        host.authenticationMonitor().membersEncryptedWhen(encryption::isRequired);
         host.openMonitoring();
         new SnapshotStore(ctx.directory()).deleteUnfinished();
 

@@ -10,6 +10,8 @@ import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.Protocol;
 import io.stowage.codecs.wire.SessionProof;
 import io.stowage.server.FrameBuilder;
+import io.stowage.server.config.HostConfig;
+import io.stowage.server.config.Key;
 import io.stowage.server.session.ClientOrigin;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
@@ -65,6 +67,29 @@ class ClusterAuthenticatorTest {
 
         assertThat(proxy.isRejected).isTrue();
         assertThat(proxy.principal()).isNull();
+    }
+
+    @Test
+    void shouldRejectARoleSecretIfRemoteClientsNeedTls() {
+        final SessionContext settings =
+                new SessionContext(new HostConfig().set(Key.SESSION_REMOTE_WITHOUT_TLS, false)).secrets(secrets);
+        final ClusterAuthenticator authenticator =
+                new ClusterAuthenticator(CLUSTER, RULES, settings, false, () -> true);
+
+        connect(authenticator);
+        respondToChallenge(authenticator, SESSION, secretOf(Role.EXTENT_MANAGER));
+
+        assertThat(proxy.principal()).isNull();
+        assertThat(settings.refusals().drainLogLines())
+                .singleElement()
+                .asString()
+                .contains("must use TLS");
+
+        // The TLS listener opens its clients' sessions through the same port.
+        connect(authenticator);
+        respondToChallenge(authenticator, SESSION, settings.access().relaySecret());
+
+        assertThat(proxy.principal()).isNotNull();
     }
 
     @Test
