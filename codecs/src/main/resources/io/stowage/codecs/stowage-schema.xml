@@ -534,7 +534,7 @@
       <validValue name="SINK_NORMAL_PPM" sinceVersion="4" description="The same for mode NORMAL, parts per million">36</validValue>
       <validValue name="SINK_FAST_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier, pinned data included, from which it sinks in mode FAST, parts per million">37</validValue>
       <validValue name="ELEVATE_LOAD_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier up to which extents are elevated, parts per million">38</validValue>
-      <validValue name="RESTORE_WAIT_MS" sinceVersion="5" description="The longest that reservations wait for space reports after a restore, from when the first extent manager connects, milliseconds">39</validValue>
+      <validValue name="RESTORE_WAIT_MS" sinceVersion="5" description="If set, reservations wait at most this long for space reports after a restore, from when the first extent manager connects. If not, they wait for every report; the default applies only below feature level 9, milliseconds">39</validValue>
       <validValue name="RESTART_LOSS_TOLERANCE" sinceVersion="7" description="Segments that the first report of a restarted extent manager may lack before its table counts as incomplete">40</validValue>
       <validValue name="COPY_BYTES_PER_SECOND_PER_NODE" sinceVersion="8" description="Cap on the rebuild and move traffic of each node, in each direction; 0 means no cap">41</validValue>
       <validValue name="SURVIVE_LOSS_OF" sinceVersion="8" description="The failure domain whose loss new data must survive, as a SurvivalRule">42</validValue>

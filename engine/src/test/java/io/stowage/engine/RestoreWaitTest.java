@@ -15,8 +15,10 @@ import io.stowage.engine.state.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** After a restore, reservations wait for the space reports, for a bounded time. */
+/** After a restore, reservations wait for the space reports. */
 class RestoreWaitTest {
     private EngineFixture fixture = restored(FeatureLevel.NEWEST);
 
@@ -74,7 +76,45 @@ class RestoreWaitTest {
     }
 
     @Test
+    void shouldWaitForALateReportWithoutALimit() {
+        fixture.report(1, 2);
+        assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
+        advanceSeconds(600);
+        assertThat(reserve()).isEqualTo(ResultCode.NOT_READY);
+
+        fixture.report(2, 2, new Row(1, Provision.THICK, 95, 95 * EXTENT));
+        assertThat(reserve()).isEqualTo(ResultCode.NO_SPACE);
+    }
+
+    @Test
+    void shouldNotWaitForAFirstReportLongAfterTheRestore() {
+        fixture.connectEm(1, 1);
+        fixture.report(1, 2);
+        fixture.report(2, 2);
+        advanceSeconds(60);
+
+        fixture.reportBegin(3, 7);
+
+        assertThat(reserve()).isEqualTo(ResultCode.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"59, NOT_READY", "60, OK"})
+    void shouldDropTheLimitAtLevel9OnlyForAWaitThatStillLasts(final int seconds, final ResultCode result) {
+        fixture.close();
+        fixture = restored(FeatureLevel.V0_8);
+        fixture.connectEm(1, 1);
+        advanceSeconds(seconds);
+
+        fixture.local.raiseLevel(FeatureLevel.V0_9);
+        advanceSeconds(100);
+
+        assertThat(reserve()).isEqualTo(result);
+    }
+
+    @Test
     void shouldCountTheWaitFromTheFirstConnectionWithoutDowntime() {
+        fixture.setConfig(ConfigKey.RESTORE_WAIT_MS, 60_000);
         advanceSeconds(100);
         fixture.connectEm(1, 1);
         advanceSeconds(30);

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -117,7 +118,7 @@ public final class FaultSuite {
             cluster.startNew();
         } else {
             timeline.log("the cluster is restored from member 0");
-            cluster.startRestored();
+            cluster.startRestored(cluster.foreignDirectory(cluster.machines().getFirst()));
         }
     }
 
@@ -146,8 +147,8 @@ public final class FaultSuite {
 
     /**
      * Runs rounds of faults until time is up, a violation is found, or a round may legitimately have lost commands
-     * because a majority lost unflushed writes. Returns the time in nanoseconds up to which the history must be
-     * correct: that round's start in the last case, otherwise {@code Long.MAX_VALUE}.
+     * through a restore, or because a majority lost unflushed writes. Returns the time in nanoseconds up to which the
+     * history must be correct, which is {@code Long.MAX_VALUE} unless there was such a round.
      */
     private long runRounds(final Workload workload) {
         if (!options.isDurable()) {
@@ -160,6 +161,12 @@ public final class FaultSuite {
             final List<Fault> round = schedule.nextRound();
             round.forEach(fault -> faultCounts.merge(fault.kind(), 1, Integer::sum));
             inject(round, workload);
+            final OptionalLong historyEndNs = workload.historyEndNs();
+            if (historyEndNs.isPresent()) {
+                elapsed = elapsed.plusNanos(timeline.nowNs() - startNs);
+                timeline.log("the cluster was restored, so a new history begins");
+                return historyEndNs.getAsLong();
+            }
             final boolean mayLoseCommands =
                     cluster.machines().stream().filter(Machine::takeLostWrites).count() > cluster.minority()
                             && !options.isDurable();

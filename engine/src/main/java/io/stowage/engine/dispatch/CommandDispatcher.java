@@ -415,6 +415,9 @@ public final class CommandDispatcher {
         if (before < FeatureLevel.V0_7 && tables.cluster.level() >= FeatureLevel.V0_7) {
             firstReport.begin();
         }
+        if (before < FeatureLevel.V0_9 && tables.cluster.level() >= FeatureLevel.V0_9) {
+            readiness.onLevel9(command.timestampMs());
+        }
         if (before < FeatureLevel.V0_4) {
             tables.safety.outdateAll();
         }

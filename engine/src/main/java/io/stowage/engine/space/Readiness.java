@@ -131,6 +131,11 @@ public final class Readiness {
         return owed == 0;
     }
 
+    /** Passes the rise to feature level 9 on to {@link RestoreWait}. */
+    public void onLevel9(final long nowMs) {
+        restoreWait.onLevel9(nowMs);
+    }
+
     /** From its first grant on, the state has data to look after, and no stray disk may stop it. */
     void onGrant() {
         cluster.markEstablished();

@@ -157,6 +157,7 @@ public final class FeatureLevel {
      *   <li>A new extent manager needs a table identity and fencing, and a new daemon a stored ID, unless it waives them.
      *   <li>A disk that is only possibly empty does not displace a chunk with segments.
      *   <li>A segment avoids a failure domain whose loss would destroy its extent, also above the high-water mark.
+     *   <li>After a restore, reservations wait for every space report, unless {@code RESTORE_WAIT_MS} is set.
      * </ul>
      */
     public static final int V0_9 = 9;

@@ -103,7 +103,7 @@ public enum Setting {
     SINK_FAST_PPM(ConfigKey.SINK_FAST_PPM, 800_000, 0, 1_000_000, FeatureLevel.V0_4),
     /** Usage of a pool's PERFORMANCE tier up to which extents are moved up into it. */
     ELEVATE_LOAD_PPM(ConfigKey.ELEVATE_LOAD_PPM, 700_000, 0, 1_000_000, FeatureLevel.V0_4),
-    /** The longest that reservations wait for space reports after a restore, milliseconds. */
+    /** The longest that reservations wait for space reports after a restore, milliseconds; see {@link RestoreWait}. */
     RESTORE_WAIT_MS(ConfigKey.RESTORE_WAIT_MS, 60_000, 0, 86_400_000, FeatureLevel.V0_5),
     /** The segments that a restarted extent manager's first report may lack before its table counts as incomplete. */
     RESTART_LOSS_TOLERANCE(ConfigKey.RESTART_LOSS_TOLERANCE, 16, 0, 1_000_000, FeatureLevel.V0_7),

@@ -109,7 +109,7 @@ public enum HealthCode {
             "start those that are not running. Use 'stowage em remove EM' only for one that is permanently gone: its segments are no longer counted",
             Level.ERROR),
     STATE_RESTORED(
-            "The state was restored from a backup or copy, and since then some extent managers have not reported, or some chunks that are not LOST have sent no keepalive. Data stored after the backup is not counted yet. Allocations and rebuilds wait for the reports for at most RESTORE_WAIT_MS; after that, its space may be granted twice.",
+            "The state was restored from a backup or copy, and since then some extent managers have not reported, or some chunks that are not LOST have sent no keepalive. Data stored after the backup is not counted yet. Allocations and rebuilds wait for the reports, unless RESTORE_WAIT_MS has ended the wait.",
             "wait a minute: running clients report automatically. Start the others, including those that joined after the backup, and check that they have this server's address and secrets. Repeat later revocations and changes to settings, pools and nodes; remove only what was removed after the backup, with 'stowage chunk remove CHUNK --wait' or 'stowage em remove EM'",
             Level.WARN),
     NO_CHUNK_USABLE(

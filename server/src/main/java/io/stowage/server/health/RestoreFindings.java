@@ -61,7 +61,7 @@ final class RestoreFindings {
 
     private static String effect(final TroubleRow restore) {
         if (restore.reason() == Reason.REPORTS_MISSING) {
-            return "; allocations and rebuilds wait for the reports, for at most RESTORE_WAIT_MS";
+            return "; allocations and rebuilds wait for the reports";
         }
         return restore.found() > 0 ? "; space is granted on outdated totals" : "";
     }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,6 +50,7 @@ public final class Workload implements AutoCloseable {
     private final OwnDriver driver = OwnDriver.launch(context ->
             context.sharedIdleStrategy(new SleepingMillisIdleStrategy(5)).errorHandler(_ -> {}));
     private volatile boolean isRunning = true;
+    private volatile OptionalLong historyEndNs = OptionalLong.empty();
 
     public Workload(final Cluster cluster, final Timeline timeline, final long seed) {
         this.cluster = cluster;
@@ -123,6 +125,22 @@ public final class Workload implements AutoCloseable {
             timeline.log(
                     "snapshot: " + connection.post("/v1/cluster/snapshot", "").body());
         }
+    }
+
+    /** Registers the disk of chunk 1 as its daemon would, and returns whether it is refused because the state is lost. */
+    public boolean isOldDiskRefused() {
+        final Reply reply = setup.send("""
+                {"command":"registerChunk","chunk":1,"incarnation":1,"keepsId":true,"ip":"10.77.1.1","port":10201}""");
+        return reply.body().path("reason").asString().equals("STATE_LOST");
+    }
+
+    /** Exempts later requests from the checks, because the state is about to be replaced. */
+    public void endHistory() {
+        historyEndNs = OptionalLong.of(timeline.nowNs());
+    }
+
+    public OptionalLong historyEndNs() {
+        return historyEndNs;
     }
 
     /** Sends one keepalive for each chunk. With the workload's session timeout, that keeps it healthy for an hour. */

@@ -17,6 +17,8 @@ public enum FaultKind {
     POWER_CUT_IN_ELECTION,
     WIPED,
     WIPED_VOTER,
+    WIPED_MAJORITY,
+    WIPED_ALL,
     FOREIGN,
     SLOW_DISK,
     FULL_DISK,
@@ -43,7 +45,11 @@ public enum FaultKind {
 
     /** Returns whether this kind sets up a specific scenario that a concurrent fault would disturb. */
     boolean isStaged() {
-        return this == DEPOSED_LEADER || this == WIPED_VOTER || this == CHANGED_ADDRESSES;
+        return this == DEPOSED_LEADER
+                || this == WIPED_VOTER
+                || this == WIPED_MAJORITY
+                || this == WIPED_ALL
+                || this == CHANGED_ADDRESSES;
     }
 
     public static FaultKind parse(final String name) {

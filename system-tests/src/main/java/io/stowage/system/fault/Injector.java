@@ -9,6 +9,7 @@ import io.stowage.system.machine.NameServer;
 import io.stowage.system.machine.Network;
 import io.stowage.system.machine.Repair;
 import io.stowage.system.machine.Timeline;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,8 @@ public final class Injector implements Runnable {
             case POWER_CUT_IN_ELECTION -> cutPowerInElection(service.affect(leader));
             case WIPED -> wipe(service.affect(target));
             case WIPED_VOTER -> wipeVoter(leader);
+            case WIPED_MAJORITY -> wipeMajority(target);
+            case WIPED_ALL -> wipeAll(leader);
             case FOREIGN -> bootForeign(service.affect(target));
             case SLOW_DISK -> slowDisks(target);
             case FULL_DISK -> fillDisks(target);
@@ -169,6 +172,71 @@ public final class Injector implements Runnable {
                 Duration.ofMinutes(1),
                 () -> wiped.isReady() || wiped.readiness().contains("waits for a leader"));
         return laggingToComplete.and(wipedToComplete);
+    }
+
+    /** Reinstalls a majority while the others are down. The returned action restores the cluster from a survivor. */
+    private Repair wipeMajority(final Machine survivor) {
+        final List<Machine> wiped = new ArrayList<>(service.affect(cluster.machines()));
+        final List<Machine> survivors = minority(survivor);
+        wiped.removeAll(survivors);
+        final Repair survivorsReturn =
+                onEach(survivors, machine -> machine.supervisor().kill());
+        final Path backup = cluster.saveData(survivor);
+        reinstall(wiped);
+        final long wipedNs = timeline.nowNs();
+        return () -> {
+            requireNoService(wipedNs);
+            survivorsReturn.run();
+            expect(
+                    () -> wiped.stream().allMatch(machine -> machine.readiness().contains("cluster restore")),
+                    () -> "the empty members do not ask for a restore");
+            requireNoService(wipedNs);
+            workload.endHistory();
+            restore(backup);
+        };
+    }
+
+    /**
+     * Reinstalls all members, which form a cluster as at a first start. It must stop serving when it meets one of the old
+     * disks. The returned action restores the cluster from the old leader's data.
+     */
+    private Repair wipeAll(final Machine leader) {
+        final Repair restart = onEach(
+                service.affect(cluster.machines()),
+                machine -> machine.supervisor().kill());
+        workload.endHistory();
+        final Path backup = cluster.saveData(leader);
+        reinstall(cluster.machines());
+        restart.run();
+        expect(workload::isOldDiskRefused, () -> "the empty cluster does not refuse an old disk");
+        final long refusedNs = timeline.nowNs();
+        expect(
+                () -> cluster.machines().stream()
+                        .allMatch(machine -> machine.readiness().contains("lost its state")),
+                () -> "not all members report the lost state");
+        return () -> {
+            requireNoService(refusedNs);
+            restore(backup);
+        };
+    }
+
+    private void reinstall(final List<Machine> machines) {
+        onEach(machines, machine -> machine.reinstall(cluster.initialFiles(machine)))
+                .run();
+    }
+
+    private void requireNoService(final long sinceNs) {
+        if (workload.history().writeTimesSince(sinceNs).length > 0
+                || cluster.machines().stream().anyMatch(Machine::isReady)) {
+            timeline.violation(fault.kind() + ": the cluster serves without its state");
+        }
+    }
+
+    private void restore(final Path backup) {
+        log("the cluster is restored");
+        cluster.stop();
+        cluster.startRestored(backup);
+        expect(() -> cluster.machines().stream().allMatch(Machine::isReady), () -> "the restored cluster is not ready");
     }
 
     /**

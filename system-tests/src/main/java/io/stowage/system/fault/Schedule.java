@@ -49,6 +49,8 @@ public final class Schedule {
                     FLIPPED_BIT,
                     GREEDY_CLIENT -> random.nextLong(5000, 8000);
             case WIPED_VOTER, FOREIGN, SLOW_DISK, FULL_DISK, DNS, FLAPPING_LINK -> random.nextLong(12_000, 25_000);
+            // Outlasts the 60 s for which starting members wait for an absent one.
+            case WIPED_MAJORITY -> random.nextLong(70_000, 75_000);
             // Covers durations below and above the election timeout (1 s) and the liveness timeout (10 s).
             default -> random.nextLong(500, 15_000);
         };

@@ -89,15 +89,15 @@ public final class Cluster {
     }
 
     /**
-     * Runs {@code stowage cluster restore} on the data that {@link #retire} saved from member 0, and starts the
-     * restored cluster, which keeps the UUID and state.
+     * Runs {@code stowage cluster restore} on a copy of a member's data, and starts the restored cluster, which keeps the
+     * UUID and state. The members must be {@linkplain #stop stopped}.
      */
-    public void startRestored() {
+    public void startRestored(final Path backup) {
         final Path restored = SCRATCH.resolve("restored");
         Shell.run(
-                "\"$1\" cluster restore --from $2/member-0 --certificates $3 --dir $4 --members $5",
+                "rm -rf $4; \"$1\" cluster restore --from $2 --certificates $3 --dir $4 --members $5",
                 launcher,
-                previous,
+                backup,
                 files,
                 restored,
                 network.memberList());
@@ -115,6 +115,14 @@ public final class Cluster {
     public void retire() {
         stop();
         copyData(previous);
+    }
+
+    /** Returns a copy of a stopped member's data directory, which replaces the previous such copy. */
+    public Path saveData(final Machine machine) {
+        final Path saved = SCRATCH.resolve("saved");
+        Shell.run("rm -rf $1", saved);
+        machine.copyData(saved);
+        return saved.resolve("member-" + machine.id());
     }
 
     public void copyData(final Path directory) {

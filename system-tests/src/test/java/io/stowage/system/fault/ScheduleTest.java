@@ -54,10 +54,16 @@ class ScheduleTest {
 
     @Test
     void shouldBeginTheShortRunOfCiWithTheRarestSituations() {
-        assertThat(
-                        rounds(2231643, EnumSet.complementOf(EnumSet.of(FaultKind.FOREIGN, FaultKind.FLAPPING_LINK)), 4)
-                                .stream()
-                                .map(round -> round.getFirst().kind()))
+        assertThat(rounds(
+                                2231643,
+                                EnumSet.complementOf(EnumSet.of(
+                                        FaultKind.FOREIGN,
+                                        FaultKind.FLAPPING_LINK,
+                                        FaultKind.WIPED_MAJORITY,
+                                        FaultKind.WIPED_ALL)),
+                                4)
+                        .stream()
+                        .map(round -> round.getFirst().kind()))
                 .containsExactly(
                         FaultKind.REFUSED_SENDS,
                         FaultKind.WIPED_VOTER,

@@ -45,6 +45,7 @@ import picocli.CommandLine.ParameterException;
 public final class Alloc extends ClientCommand {
     private static final int SEGMENTS_PER_REQUEST = 16_384;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long REPORTS_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
 
     /** The maximum number of extents in the text output. */
     private static final int MAX_SHOWN = 10_000;
@@ -190,14 +191,18 @@ public final class Alloc extends ClientCommand {
     }
 
     /**
-     * Prints a notice and blocks while a server restored from a backup waits for the extent managers' space reports,
-     * which takes at most {@code RESTORE_WAIT_MS}.
+     * Prints a notice and blocks while a server restored from a backup waits for the extent managers' space reports.
+     * Throws if they do not arrive, because the server itself waits for ever.
      */
     private void awaitReportsAfterRestore(final BlockingOperator operator) {
-        terminal()
-                .error("the state was restored: waiting for the extent managers' reports, for at most RESTORE_WAIT_MS");
+        terminal().error("the state was restored: waiting for the extent managers' reports");
         terminal().flush();
+        final long startNs = System.nanoTime();
         while (isWaitingAfterRestore(operator)) {
+            if (System.nanoTime() - startNs > REPORTS_TIMEOUT_NS) {
+                throw new ToolException(
+                        "reports are still missing, so nothing was reserved; 'stowage health' names them");
+            }
             if (Thread.currentThread().isInterrupted()) {
                 throw new ToolException("interrupted; nothing was reserved");
             }

@@ -124,11 +124,11 @@ public final class ConfigCommand extends Group {
 
         /** Prints a change of the cluster's value, with the pools that keep their own. */
         final int printForCluster(
-                final BlockingOperator operator, final Outcome outcome, final long value, final String suffix) {
+                final BlockingOperator operator, final Outcome outcome, final long value, final String description) {
             final List<OverrideRow> kept = outcome.isOk() && ClusterSetting.isPerPool(key)
                     ? operator.poolSettings().overridesOf(key)
                     : List.of();
-            final String done = key + " is " + ClusterSetting.text(key, value) + suffix
+            final String done = key + " is " + description
                     + kept.stream()
                             .map(row -> "\npool " + row.poolName() + " keeps its own value, "
                                     + ClusterSetting.text(key, row.value()))
@@ -165,7 +165,7 @@ public final class ConfigCommand extends Group {
             if (pool == null) {
                 final long value = ConfigKeys.setting(key()).defaultValue();
                 final Outcome outcome = operator.command(() -> operator.client().resetConfig(key(), value));
-                return printForCluster(operator, outcome, value, " again");
+                return printForCluster(operator, outcome, value, ClusterSetting.defaultText(key(), value) + " again");
             }
             operator.config().stream()
                     .filter(row -> row.key() == key())
@@ -211,7 +211,7 @@ public final class ConfigCommand extends Group {
                 throw new ToolException(outcome.text() + "; write '" + suggestion + "' if that is meant");
             }
             final int status = pool == null
-                    ? printForCluster(operator, outcome, value, "")
+                    ? printForCluster(operator, outcome, value, ClusterSetting.text(key, value))
                     : printForPool(pool, outcome, value, "");
             SettingWarnings.of(key, text, value, pool, operator)
                     .forEach(warning -> terminal().error("warning: " + warning));

@@ -102,7 +102,7 @@ final class DescribeConfig implements Runnable {
         final @Nullable Long value = row == null ? null : row.value();
         final String now = row == null
                 ? "not known: " + why
-                : ClusterSetting.text(key, row.value()) + (row.changed() ? " (changed)" : " (the default)");
+                : ClusterSetting.text(row) + (row.changed() ? " (changed)" : " (the default)");
         final String poolOption = setting.isPerPool() ? " [--pool POOL]" : "";
         show(
                 Json.object(

@@ -73,7 +73,7 @@ final class SettingListings {
     private static List<Column<ConfigRow>> columns(final Column<ConfigRow> origin) {
         return new ArrayList<>(List.of(
                 Column.word("KEY", ConfigRow::key),
-                Column.figure("VALUE", row -> ClusterSetting.text(row.key(), row.value())),
+                Column.figure("VALUE", ClusterSetting::text),
                 origin,
                 Column.figure("SMALLEST", row -> ClusterSetting.text(row.key(), row.minimum())),
                 Column.figure("LARGEST", row -> ClusterSetting.text(row.key(), row.maximum()))));

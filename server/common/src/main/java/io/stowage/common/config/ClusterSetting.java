@@ -1,5 +1,6 @@
 package io.stowage.common.config;
 
+import io.stowage.client.blocking.ConfigRow;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.common.text.Quantity;
 import io.stowage.common.text.Text;
@@ -86,6 +87,16 @@ public final class ClusterSetting {
                 ? String.join(", ", names)
                 : String.join("", names.stream().map(name -> name + ", or ").toList())
                         + (isRate(key) ? ByteRate.FORM : quantity.form());
+    }
+
+    /** Formats a setting as it is in effect. */
+    public static String text(final ConfigRow row) {
+        return row.changed() ? text(row.key(), row.value()) : defaultText(row.key(), row.value());
+    }
+
+    /** Formats the value of a setting that is not set. */
+    public static String defaultText(final ConfigKey key, final long value) {
+        return key == ConfigKey.RESTORE_WAIT_MS ? "no limit" : text(key, value);
     }
 
     /** Formats a value with its unit, such as {@code 85 %}, so that {@link #value} parses it back exactly. */
