@@ -55,7 +55,7 @@ public:
     std::size_t peerCount = 0;
     bool isDiskEmpty = false;
     bool isDiskMaybeEmpty = false;
-    codecs::Safeguard::Value storedId = codecs::Safeguard::NOT_STATED;
+    stowage::codecs::Safeguard::Value storedId = stowage::codecs::Safeguard::NOT_STATED;
     std::string diskName;
     std::vector<std::uint32_t> diskFigures;  ///< In the order of the schema.
 
