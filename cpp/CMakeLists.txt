@@ -15,6 +15,7 @@ add_library(
   src/chunk_protocol.cpp
   src/datagram_seal.cpp
   src/datagram_socket.cpp
+  src/file_system.cpp
   src/frame.cpp
   src/handshake.cpp
   src/ip_address.cpp

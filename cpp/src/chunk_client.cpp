@@ -1,4 +1,5 @@
 #include "chunk_driver.hpp"
+#include "file_system.hpp"
 #include "ip_address.hpp"
 
 #include <stowage_codecs/RegisterChunk.h>
@@ -6,11 +7,24 @@
 #include <poll.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <stdexcept>
 #include <utility>
 
 namespace stowage {
 namespace {
+
+FileSystem checkedFileSystem(const ChunkClient::Context &context) {
+    const char *variable = std::getenv("STOWAGE_TRIAL_ENABLED");  // NOLINT(concurrency-mt-unsafe)
+    FileSystem found = fileSystemOf(context.directory);
+    found.inMemory = found.inMemory && !context.trial && (variable == nullptr || std::string(variable) != "true");
+    if (found.inMemory && !context.identity && ChunkIdentity::holdsNoData(context.directory)) {
+        throw std::runtime_error(context.directory +
+                                 " is on tmpfs, which a reboot erases; use a directory on a disk, or declare a trial with "
+                                 "STOWAGE_TRIAL_ENABLED=true");
+    }
+    return found;
+}
 
 ChunkClient::Context checked(ChunkClient::Context context) {
     const Registration &registration = context.registration;
@@ -31,6 +45,9 @@ ChunkClient::Context checked(ChunkClient::Context context) {
     }
     if (!context.directory.empty()) {
         context.identity = ChunkIdentity::read(context.directory);
+        if (!context.fileSystem) {
+            context.fileSystem = checkedFileSystem(context);
+        }
     }
     return context;
 }

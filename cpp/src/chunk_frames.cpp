@@ -87,7 +87,7 @@ Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration
 }
 
 Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabilities, std::int64_t bootId, std::int64_t fence,
-                        const Measurement &measured) {
+                        const Measurement &measured, const FileSystem &fileSystem) {
     auto message = blank<codecs::KeepAlive>(buffer);
     message.chunk(identity.sender)
         .fence(fence)
@@ -106,6 +106,10 @@ Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabili
                         measured.writeBytesPerSecond != 0;
     message.loadMeasured(measured.loadMeasured || isBusy ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE);
     putDisk(message, measured.disk);
+    message.inMemory(fileSystem.inMemory ? codecs::BooleanType::TRUE : codecs::BooleanType::FALSE);
+    if (measured.capacity.value_or(TierSpace{}).totalBytes + measured.performance.value_or(TierSpace{}).totalBytes <= fileSystem.sizeBytes) {
+        message.fileSystem(fileSystem.id).availableBytes(fileSystem.sizeBytes);
+    }
     const std::int64_t correlationId = identity.writeTo(message.header());
     const int tierCount = (measured.capacity ? 1 : 0) + (measured.performance ? 1 : 0);
     codecs::KeepAlive::Tiers &tiers = message.tiersCount(static_cast<std::uint16_t>(tierCount));

@@ -15,7 +15,7 @@ struct Encoded {
 Encoded encodeRegisterNode(char *buffer, Identity &identity, const Registration &registration);
 Encoded encodeRegisterChunk(char *buffer, Identity &identity, const Registration &registration, const DiskStatement &disk);
 Encoded encodeKeepAlive(char *buffer, Identity &identity, std::uint64_t capabilities, std::int64_t bootId, std::int64_t fence,
-                        const Measurement &measured);
+                        const Measurement &measured, const FileSystem &fileSystem);
 
 /// The replies to these are not awaited. They return the frame's length.
 std::size_t encodeFindPeers(char *buffer, Identity &identity);

@@ -155,8 +155,8 @@ int ChunkProtocol::keepAlive() {
     }
     // A server that came back may have lost the end of its log, and an old fence would mean a later moment than it did.
     const std::int64_t fence = latest_->fenceEpoch_ == fenceEpoch_ ? latest_->fence_ : kNoFence;
-    const Encoded frame =
-        encodeKeepAlive(transport_.frame(), identity_, context_.registration.capabilities, bootId_, fence, *latest_);
+    const Encoded frame = encodeKeepAlive(transport_.frame(), identity_, context_.registration.capabilities, bootId_, fence, *latest_,
+                                          context_.fileSystem.value_or(FileSystem{}));
     const int work = send(frame.length, frame.correlationId, ChunkState::Alive);
     if (work > 0) {
         dueNs_ = nowNs_ + context_.keepAliveInterval.count();

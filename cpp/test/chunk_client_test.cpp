@@ -14,6 +14,8 @@
 #include <stowage_codecs/RegisterNodeReply.h>
 #include <stowage_codecs/SessionEvent.h>
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <chrono>
 #include <random>
@@ -538,6 +540,40 @@ TEST(ChunkClient, TellsOfItsDisk) {
     pair.run(3s);
     EXPECT_EQ(pair.server.diskName, "a-name-of-more-t");
     EXPECT_EQ(pair.server.diskFigures, (std::vector<std::uint32_t>{90, 7, 2, 1'000, 25'000, 311, 1, 96, 12, 0x40}));
+}
+
+TEST(ChunkClient, ReportsTheFileSystemThatHoldsItsSegments) {
+    const auto reported = [](std::uint64_t totalBytes) {
+        const ScratchDirectory disk;
+        Pair pair;
+        pair.context.directory = disk.path;
+        pair.context.measure = [=](stowage::Measurement &measurement) { measurement.capacity = stowage::TierSpace{totalBytes}; };
+        pair.run(1s);
+        return pair.server.fileSystem;
+    };
+    EXPECT_TRUE(reported(1'000'000) != 0);
+    EXPECT_EQ(reported(1'000'000), reported(2'000'000));
+    EXPECT_EQ(reported(std::uint64_t{1} << 60), 0);
+}
+
+TEST(ChunkClient, PutsANewChunkOnTmpfsOnlyInATrial) {
+    const std::string memory = "/dev/shm/stowage-cpp-test-" + std::to_string(getpid());
+    std::filesystem::create_directory(memory);
+    const auto outcome = [&](bool isTrial) -> std::string {
+        Pair pair;
+        pair.context.directory = memory;
+        pair.context.trial = isTrial;
+        try {
+            pair.run(1s);
+        } catch (const std::runtime_error &) {
+            return "refused";
+        }
+        return pair.server.isInMemory ? "reported" : "accepted";
+    };
+    EXPECT_EQ(outcome(false), "refused");
+    EXPECT_EQ(outcome(true), "accepted");
+    EXPECT_EQ(outcome(false), "reported");
+    std::filesystem::remove_all(memory);
 }
 
 TEST(ChunkClient, MayBeClosedByWhatItCalls) {

@@ -190,6 +190,8 @@ void FakeServer::onKeepAlive(std::size_t length) {
     auto message = decode<KeepAlive>(in_ + kFrame, length - kFrame);
     fences.push_back(message.fence());
     diskName = message.getDiskNameAsString();
+    fileSystem = message.fileSystem();
+    isInMemory = message.inMemory() == BooleanType::TRUE;
     diskFigures = {message.diskLatencyMicros(), message.diskModel(),        message.diskMediaErrors(),
                    message.linkMegabits(),      message.linkBestMegabits(), message.diskKelvin(),
                    message.diskWarnings(),      message.diskSpareUsedPercent(), message.diskWearPercent(),

@@ -57,6 +57,8 @@ public:
     bool isDiskMaybeEmpty = false;
     stowage::codecs::Safeguard::Value storedId = stowage::codecs::Safeguard::NOT_STATED;
     std::string diskName;
+    std::int64_t fileSystem = 0;
+    bool isInMemory = false;
     std::vector<std::uint32_t> diskFigures;  ///< In the order of the schema.
 
 private:

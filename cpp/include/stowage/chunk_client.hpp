@@ -113,6 +113,13 @@ private:
     std::uint32_t fenceEpoch_ = 0;
 };
 
+/// The file system that holds a chunk's segments. The server counts its space once, however many chunks offer it.
+struct FileSystem {
+    std::int64_t id = 0;          ///< Shared by the chunks on it, and by no others; 0: the chunk shares no space.
+    std::uint64_t sizeBytes = 0;  ///< A chunk that offers more is taken to have its segments elsewhere.
+    bool inMemory = false;        ///< A reboot erases it, and this is no trial.
+};
+
 /// A keepalive was acknowledged.
 struct Ack {
     std::int64_t fence;            ///< Position in the server's log.
@@ -203,10 +210,16 @@ public:
         /// Declares that the daemon deliberately does not store its chunk's id, so that an empty replacement disk passes for the
         /// old one. Otherwise a new daemon needs `directory`, `identity` or `emptyDisk`.
         bool withoutStoredId = false;
+
+        /// By default, that of `directory`. Set it if the segments are elsewhere: to FileSystem{} for a raw device.
+        std::optional<FileSystem> fileSystem = std::nullopt;
+        /// Declares a trial, whose data may be lost, as STOWAGE_TRIAL_ENABLED=true in the environment also does. Only then may a new
+        /// chunk's `directory` be on tmpfs.
+        bool trial = false;
     };
 
     /// Throws std::invalid_argument where the context cannot be right, std::runtime_error where the directory or its identity
-    /// cannot be read, and never for the network.
+    /// cannot be read or a new chunk would be on tmpfs, and never for the network.
     explicit ChunkClient(Context context);
     ~ChunkClient();
     ChunkClient(ChunkClient &&) noexcept;

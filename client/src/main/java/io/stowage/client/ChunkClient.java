@@ -19,6 +19,7 @@ import io.stowage.client.internal.settings.Deadline;
 import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Safeguard;
+import io.stowage.codecs.wire.MountedFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -111,8 +112,11 @@ public final class ChunkClient implements Agent, AutoCloseable {
         if (storedIdentity != null) {
             session.senderId(storedIdentity.chunk()).clusterId(storedIdentity.clusterId());
         }
+        final MountedFileSystem fileSystem = context.readFileSystem(storedIdentity == null);
         session.resources().conclude(deadline);
-        return new ChunkClient(context, registration, storedIdentity, session, deadline);
+        final ChunkClient client = new ChunkClient(context, registration, storedIdentity, session, deadline);
+        client.protocol.fileSystem(fileSystem);
+        return client;
     }
 
     /**
@@ -359,6 +363,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
         private @Nullable ChunkIdentity identity;
         private @Nullable Boolean emptyDisk;
         private boolean waivesStoredId;
+        private boolean isTrial = Boolean.parseBoolean(System.getenv("STOWAGE_TRIAL_ENABLED"));
         private @Nullable ChunkProbe probe;
         private ChunkListener listener = new ChunkListener() {};
         private long bootId = BootId.ofKernel();
@@ -467,6 +472,17 @@ public final class ChunkClient implements Agent, AutoCloseable {
         }
 
         /**
+         * Declares a trial, whose data may be lost. Only then may a new chunk's {@link #directory} be on tmpfs.
+         *
+         * @param value by default, whether the environment variable {@code STOWAGE_TRIAL_ENABLED} is {@code true}.
+         * @return this context.
+         */
+        public Context trial(final boolean value) {
+            isTrial = value;
+            return this;
+        }
+
+        /**
          * Sets a probe that measures space just before each keepalive. Without one, the application submits the
          * measurements.
          *
@@ -498,6 +514,19 @@ public final class ChunkClient implements Agent, AutoCloseable {
                 return Safeguard.PRESENT;
             }
             return waivesStoredId ? Safeguard.WAIVED : Safeguard.MISSING;
+        }
+
+        private MountedFileSystem readFileSystem(final boolean lacksIdentity) {
+            if (directory == null) {
+                return MountedFileSystem.UNKNOWN;
+            }
+            final MountedFileSystem found = MountedFileSystem.of(directory);
+            final boolean isInMemory = found.isInMemory() && !isTrial;
+            if (isInMemory && lacksIdentity && ChunkIdentity.holdsNoData(directory)) {
+                throw new StowageException(directory + " is on tmpfs, which a reboot erases; use a directory on a disk,"
+                        + " or declare a trial with STOWAGE_TRIAL_ENABLED=true");
+            }
+            return new MountedFileSystem(found.id(), found.sizeBytes(), isInMemory);
         }
 
         private @Nullable ChunkIdentity readIdentity() {

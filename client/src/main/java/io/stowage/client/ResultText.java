@@ -135,6 +135,14 @@ public final class ResultText {
             case MOVE_LOWERS_SPREAD ->
                 "every possible destination would reduce the extent's spread; move another segment";
             case CLUSTER_WIDE_SETTING -> "the setting applies to the whole cluster, and no pool can override it";
+            case IN_MEMORY -> "the chunk is on tmpfs, which a reboot erases; use a directory on a disk";
+            case KEY_MISSING ->
+                "a repetition of this command would reserve or release space twice; send an Idempotency-Key header,"
+                        + " such as a UUID, and reuse it for retries";
+            case KEY_REUSED -> "this Idempotency-Key came with another request before; give each request a new one";
+            case ALREADY_APPLIED ->
+                "the command with this Idempotency-Key has taken effect, and its response is no longer stored;"
+                        + " the next report releases what it has reserved";
             case SURVIVAL_DOMAIN_FULL -> ofFullDomain(expected, found);
             case SURVIVAL_IMPOSSIBLE ->
                 survivalRule(expected) + ", but the pool has too few " + domainOf(expected)

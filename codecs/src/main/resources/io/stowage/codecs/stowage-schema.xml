@@ -258,6 +258,8 @@
       <validValue name="LARGE_PACKETS_LOST" sinceVersion="6" description="The path from the responding member to another loses large packets. Subject: the other member id; expected: the MTU that it needs">70</validValue>
       <validValue name="ELECTIONS_REPEATED" sinceVersion="7" description="The responding member has seen many elections. Found: how many; expected: within how many minutes">71</validValue>
       <validValue name="LIMIT_NEAR" sinceVersion="6" description="At least 80 % of a table limit is in use. Expected: the limit; found: the rows in use; text: the setting">60</validValue>
+      <validValue name="IN_MEMORY" sinceVersion="9" description="Data is on tmpfs, and this is no trial. Subject: the chunk, or 0 for the responding server; found: how many chunks; text: the server's data directory">90</validValue>
+      <validValue name="KEYS_MISSING" sinceVersion="9" description="Within the last day, an extent manager from before feature level 9 has reserved or released space over HTTPS without an Idempotency-Key">91</validValue>
       <validValue name="DISK_FAULT" sinceVersion="6" description="A daemon cannot use or check the directory at this ip and port. Expected: the DiskFault; found: its chunk, or 0; subject: arbitrary">50</validValue>
       <validValue name="TABLE_REFUSED" sinceVersion="6" description="An extent manager's table was refused; see the reason. Expected: the recorded table version, or 0; found: the claimed one">40</validValue>
       <validValue name="SHARDS_DIFFER" sinceVersion="6" description="Too few shards of some extents share a generation; found: how many extents, expected: a chunk">41</validValue>
@@ -494,6 +496,10 @@
       <validValue name="SURVIVAL_DOMAIN_FULL" sinceVersion="8" description="Space is left only where SURVIVE_LOSS_OF forbids another segment of the extent. Expected: the SurvivalRule; found: the id of a node in a domain that is full">118</validValue>
       <validValue name="SURVIVAL_IMPOSSIBLE" sinceVersion="8" description="No placement in this pool can make such an extent meet SURVIVE_LOSS_OF, whatever its free space. Expected: the SurvivalRule; found: the pool's number of such domains">119</validValue>
       <validValue name="CLUSTER_WIDE_SETTING" sinceVersion="8" description="The setting applies to the whole cluster, and no pool can override it; found: the key">120</validValue>
+      <validValue name="IN_MEMORY" sinceVersion="9" description="A new chunk is on tmpfs, and this is no trial">160</validValue>
+      <validValue name="KEY_MISSING" sinceVersion="9" description="Over HTTPS, a command that reserves or releases space needs an Idempotency-Key">161</validValue>
+      <validValue name="KEY_REUSED" sinceVersion="9" description="The command's idempotency key came with another command before">162</validValue>
+      <validValue name="ALREADY_APPLIED" sinceVersion="9" description="The command with this idempotency key has taken effect, and its reply is no longer stored">163</validValue>
     </enum>
     <enum name="ConfigKey" encodingType="uint16" description="Cluster settings, which are stored in the log">
       <validValue name="EXTENT_BYTES" description="Size of an extent, bytes">1</validValue>
@@ -545,7 +551,7 @@
     <composite name="CommandHeader" description="Header of every command: cluster, sender and correlation id (40 bytes)">
       <type name="clusterHigh" primitiveType="int64" description="High half of the cluster's UUID"/>
       <type name="clusterLow" primitiveType="int64" description="Low half of the cluster's UUID"/>
-      <type name="correlationId" primitiveType="int64" description="Chosen by the sender, returned in the reply"/>
+      <type name="correlationId" primitiveType="int64" description="Chosen by the sender, returned in the reply. Negative values are reserved for the HTTPS listener"/>
       <type name="incarnation" primitiveType="int64" description="Raised at each restart or leader change of the sender"/>
       <type name="sender" primitiveType="uint32" description="Id of the extent manager or chunk; 0 for the others"/>
       <ref name="role" type="Role" description="Role of the sender"/>
@@ -786,6 +792,11 @@
     <field name="loadMeasured" id="34" type="BooleanType" sinceVersion="4" description="The chunk measures its IOPS and bandwidth, so four zeros mean idle. Otherwise they mean unknown"/>
     <field name="diskExtendedWarnings" id="35" type="uint8" sinceVersion="5" description="NVMe critical warning bits whose values mean something else in diskWarnings: 64 indeterminate personality state, 128 reserved by NVMe. Ignored below feature level 5"/>
     <field name="bootId" id="36" type="int64" sinceVersion="9" description="Changes when the machine reboots, and only then: the first 12 hexadecimal digits of /proc/sys/kernel/random/boot_id as a number; 0: not known"/>
+    <field name="fileSystem" id="41" type="int64" sinceVersion="9" description="An arbitrary number shared by the chunks on one file system, and by no others; 0: not known. From feature level 9 on, their free space counts once"/>
+    <field name="availableBytes" id="37" type="uint64" sinceVersion="9" description="With fileSystem: how much its chunks may still write together, bytes. A daemon that does not measure its files sends the file system's size"/>
+    <field name="writtenBytes" id="38" type="uint64" sinceVersion="9" description="With fileSystem: how much the chunk's files have taken, bytes; 0: not measured"/>
+    <field name="dividedBy" id="39" type="uint32" sinceVersion="9" description="With fileSystem: an arbitrary number shared by chunks whose daemon has already divided the space among them; 0: it has not"/>
+    <field name="inMemory" id="40" type="BooleanType" sinceVersion="9" description="The chunk is on tmpfs, and this is no trial. From feature level 9 on, a new chunk is refused, and one in service causes a finding"/>
     <group name="tiers" id="14" dimensionType="groupSizeEncoding" description="Tiers that it offers; a tier that is not listed is not offered">
       <field name="total" id="15" type="uint64" description="Total capacity, bytes"/>
       <field name="failed" id="16" type="uint64" description="of which failed, bytes"/>
@@ -1819,6 +1830,7 @@
     <field name="nodesBehindUplinks" id="34" type="uint32" presence="optional" sinceVersion="2" description="Nodes in racks with good internal connectivity but poor connectivity from outside"/>
     <field name="repositions" id="35" type="uint32" presence="optional" sinceVersion="2" description="Repositions that hold slots"/>
     <field name="repositionMs" id="36" type="uint32" presence="optional" sinceVersion="2" description="Average duration of a reposition, milliseconds; 0: unknown"/>
+    <field name="withoutSmart" id="60" type="uint32" presence="optional" sinceVersion="9" description="Responsive chunks that name their disk but report no SMART data. Null: none"/>
   </sbe:message>
 
   <sbe:message name="StateHashReply" id="256" description="Reply to StateHashQuery">
@@ -2094,6 +2106,8 @@
       <field name="deservedScore" id="17" type="uint8" description="The score without the limit of DISK_HEALTH_SHARE_PPM"/>
       <field name="ailment" id="18" type="Ailment" description="Why deservedScore is below 100"/>
       <field name="diskExtendedWarnings" id="19" type="uint8" presence="optional" sinceVersion="5" description="NVMe critical warning bits whose values mean something else in diskWarnings: 64 indeterminate personality state, 128 reserved by NVMe. Null: none"/>
+      <field name="fileSystem" id="20" type="int64" presence="optional" sinceVersion="9" description="Equal for the chunks on one file system. Null: no other chunk is known to be on it"/>
+      <field name="withheldBytes" id="21" type="uint64" presence="optional" sinceVersion="9" description="Capacity that the chunk offers but that does not count, because other chunks offer the same space, bytes. Null: none"/>
     </group>
   </sbe:message>
 

@@ -35,6 +35,7 @@ final class TrainingServer implements AutoCloseable {
         tlsPort = unusedPort();
         process = start(
                 "serve",
+                "--trial",
                 "--dir=" + directory,
                 "--seconds=" + LIFETIME_SECONDS,
                 "-Dserver.endpoint=127.0.0.1:0",

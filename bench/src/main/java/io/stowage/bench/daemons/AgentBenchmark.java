@@ -80,6 +80,7 @@ public final class AgentBenchmark {
             start(
                     "serve",
                     List.of(
+                            "--trial",
                             "-D",
                             "server.endpoint=" + endpoint,
                             "-D",
@@ -101,6 +102,7 @@ public final class AgentBenchmark {
                             .connectTimeoutNs(TIMEOUT_NS),
                     TIMEOUT_NS)) {
                 progress.println("measuring for " + 2 * seconds + " s");
+                options.add("--trial");
                 final Process agent = start("agent", options);
                 observe(operator, seconds);
                 final double warmUp = Processes.cpuSeconds(agent);

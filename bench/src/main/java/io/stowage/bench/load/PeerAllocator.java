@@ -24,6 +24,7 @@ final class PeerAllocator implements Allocator {
                 .start(
                         List.of(
                                 "serve",
+                                "--trial",
                                 "--peer",
                                 peer,
                                 "--cluster",

@@ -16,6 +16,7 @@ import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.Blank;
 import io.stowage.codecs.wire.IpAddresses;
 import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.MountedFileSystem;
 import io.stowage.codecs.wire.RegistrationWriter;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -40,6 +41,12 @@ final class ChunkFrames {
     private final KeepAliveWriter keepAlive = new KeepAliveWriter();
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final FindPeersEncoder find = new FindPeersEncoder();
+    private MountedFileSystem fileSystem = MountedFileSystem.UNKNOWN;
+
+    /** Sets the file system of the chunk's directory. */
+    void fileSystem(final MountedFileSystem found) {
+        fileSystem = found;
+    }
 
     DirectBuffer buffer() {
         return buffer;
@@ -127,6 +134,7 @@ final class ChunkFrames {
                 .runningElevates(measured.runningElevates())
                 .warning(measured.hasWarning() ? BooleanType.TRUE : BooleanType.FALSE);
         measured.diskFigures().writeTo(figures);
+        measured.fileSystemFigures().writeTo(figures, fileSystem, measured.offeredBytes());
         encodeTier(measured, Tier.CAPACITY);
         encodeTier(measured, Tier.PERFORMANCE);
         // 80 peers fit an MTU of 1,280. The server keeps 16, and the chunk's own ID, which stands for its link.

@@ -39,6 +39,7 @@ public final class ChunkMeasurement {
     private int runningElevates;
     private boolean warning;
     private final DiskFigures disk = new DiskFigures();
+    private final FileSystemFigures fileSystem = new FileSystemFigures();
     private int[] peers = new int[8];
     private long[] peerRoundTripMicros = new long[8];
     private int[] peerLossPerMille = new int[8];
@@ -106,6 +107,40 @@ public final class ChunkMeasurement {
                 .failed(tier, failed)
                 .thinUsed(tier, Priority.NORMAL, thinUsedNormal)
                 .thinUsed(tier, Priority.PRIORITIZED, thinUsedPrioritized);
+    }
+
+    /**
+     * States which file system holds the segments, so that the server counts its space once. Without this call, a client
+     * with a directory reports that directory's file system and its size. {@code ChunkDirectory} calls it for you.
+     *
+     * @param id an arbitrary number shared by the chunks on that file system, and by no others; 0 if the chunk shares no
+     *     space, as on a raw device.
+     * @param availableBytes how much these chunks may still write together.
+     * @param writtenBytes how much this chunk's files have taken.
+     * @param dividedBy an arbitrary number shared by chunks whose daemon has already divided the space among them; 0 if it
+     *     has not.
+     * @return this measurement.
+     */
+    public ChunkMeasurement fileSystem(
+            final long id, final long availableBytes, final long writtenBytes, final int dividedBy) {
+        fileSystem.isStated = true;
+        fileSystem.id = id;
+        fileSystem.availableBytes = availableBytes;
+        fileSystem.writtenBytes = writtenBytes;
+        fileSystem.dividedBy = dividedBy;
+        return this;
+    }
+
+    /**
+     * States that a reboot erases the segments, and that this is no trial. The server refuses a new chunk, and reports one
+     * in service in {@code stowage health}. A client with a directory detects tmpfs itself.
+     *
+     * @param isInMemory false by default.
+     * @return this measurement.
+     */
+    public ChunkMeasurement inMemory(final boolean isInMemory) {
+        fileSystem.isInMemory = isInMemory;
+        return this;
     }
 
     /**
@@ -289,12 +324,23 @@ public final class ChunkMeasurement {
                 .extendedWarnings(0)
                 .link(0, 0)
                 .ioErrors(false);
+        fileSystem.isStated = false;
+        fileSystem.isInMemory = false;
         warning = false;
         peerCount = 0;
     }
 
     DiskFigures diskFigures() {
         return disk;
+    }
+
+    FileSystemFigures fileSystemFigures() {
+        return fileSystem;
+    }
+
+    long offeredBytes() {
+        return (offers(Tier.CAPACITY) ? totalBytes(Tier.CAPACITY) : 0)
+                + (offers(Tier.PERFORMANCE) ? totalBytes(Tier.PERFORMANCE) : 0);
     }
 
     int fenceEpoch() {

@@ -17,6 +17,7 @@ import io.stowage.codecs.RegisterNodeReplyDecoder;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Safeguard;
+import io.stowage.codecs.wire.MountedFileSystem;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -149,6 +150,11 @@ final class ChunkStateMachine implements ChunkProtocol {
     @Override
     public void storedId(final Safeguard stated) {
         storedId = stated;
+    }
+
+    @Override
+    public void fileSystem(final MountedFileSystem found) {
+        frames.fileSystem(found);
     }
 
     @Override

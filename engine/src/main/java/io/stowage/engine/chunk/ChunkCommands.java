@@ -23,6 +23,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.FileSystemTable;
 import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.SafetyVersion;
@@ -46,6 +47,7 @@ public final class ChunkCommands {
     private final SafetyVersion safety;
     private final SpaceLimits limits;
     private final DiskTable disks;
+    private final FileSystemTable fileSystems;
     private final ExtentManagerTable ems;
     private final UnexplainedTable marks;
     private final ShortfallTable shortfalls;
@@ -86,6 +88,7 @@ public final class ChunkCommands {
         safety = tables.safety;
         limits = tables.limits;
         disks = tables.disks;
+        fileSystems = tables.fileSystems;
         ems = tables.ems;
         marks = tables.unexplained;
         shortfalls = tables.shortfalls;
@@ -269,6 +272,7 @@ public final class ChunkCommands {
         quotas.chunkRemoved(command, chunk);
         cluster.chunkRemoved(chunks.id(chunk));
         disks.clearRow(chunk);
+        fileSystems.clearRow(chunk);
         marks.clearRow(chunk);
         shortfalls.clearChunk(chunk);
         chunks.remove(chunk);

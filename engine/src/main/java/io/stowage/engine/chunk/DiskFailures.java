@@ -34,7 +34,7 @@ final class DiskFailures {
         final int unrefuted = disks.get(chunk, Field.UNREFUTED_WARNINGS);
         final int io = (warnings | unrefuted) & IO_ERRORS;
         final int reported = warnings & ~(TEMPERATURE_WARNING | IO_ERRORS);
-        final boolean hasSmart = hasSmart(chunk);
+        final boolean hasSmart = disks.hasSmart(chunk);
         final int smart = !hasSmart ? unrefuted & ~IO_ERRORS : isOnlyWorn(chunk, reported) ? 0 : reported;
         // If a daemon reports no temperature, a clean SMART reading is indistinguishable from a missing one.
         final boolean isSmartKept = !hasSmart || disks.get(chunk, Field.KELVIN) != 0;
@@ -45,15 +45,6 @@ final class DiskFailures {
             disks.set(chunk, Field.PERIODS_BEFORE_ERROR, 0);
         }
         return io | smart;
-    }
-
-    private boolean hasSmart(final int chunk) {
-        return (disks.get(chunk, Field.KELVIN)
-                        | (disks.get(chunk, Field.WARNINGS) & ~IO_ERRORS)
-                        | disks.get(chunk, Field.SPARE_USED_PERCENT)
-                        | disks.get(chunk, Field.WEAR_PERCENT)
-                        | disks.get(chunk, Field.MEDIA_ERRORS))
-                != 0;
     }
 
     /**

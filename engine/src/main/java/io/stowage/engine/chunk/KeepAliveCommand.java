@@ -45,6 +45,7 @@ public final class KeepAliveCommand {
     private final CandidateIndex candidates;
     private final NodeHealthTable paths;
     private final DiskTelemetry disk;
+    private final SharedFileSystems fileSystems;
     private final Troubles faults;
     private final Replies replies;
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
@@ -62,6 +63,7 @@ public final class KeepAliveCommand {
         paths = tables.nodeHealth;
         faults = tables.faults;
         disk = new DiskTelemetry(tables);
+        fileSystems = new SharedFileSystems(tables, accounting, candidates);
         this.states = states;
         this.accounting = accounting;
         this.candidates = candidates;
@@ -98,6 +100,8 @@ public final class KeepAliveCommand {
                     Reason.FENCE_FROM_THE_FUTURE,
                     chunks.ackedPosition(chunk),
                     keepAlive.fence());
+        } else if (fileSystems.isNewInMemory(keepAlive, chunk)) {
+            replies.send(command, ResultCode.CONFLICT, Reason.IN_MEMORY, 0, 0);
         } else if (isWellFormed(command)) {
             reply(command, chunk, apply(command, chunk), command.position());
         }
@@ -214,7 +218,12 @@ public final class KeepAliveCommand {
             updatePaths(command, chunk);
         }
         states.health(command, chunk, keepAlive.warning() == BooleanType.TRUE ? Health.WARNING : Health.HEALTHY);
+        fileSystems.apply(keepAlive, chunk);
         return unlicensed;
+    }
+
+    boolean hasFileSystemChanged(final KeepAliveDecoder message, final int chunk) {
+        return fileSystems.hasChanges(message, chunk);
     }
 
     boolean isLoadMeasured(final KeepAliveDecoder message) {

@@ -77,6 +77,7 @@ public final class UnloggedKeepAlive {
                         keepAlive.runningElevates())
                 && !disk.hasChanges(keepAlive, chunk)
                 && !disk.hasNewBootId(keepAlive, chunk)
+                && !handler.hasFileSystemChanged(keepAlive, chunk)
                 && areTiersUnchanged(chunk);
     }
 

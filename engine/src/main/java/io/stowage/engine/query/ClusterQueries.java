@@ -13,6 +13,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.ConfigTable;
+import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.FeatureLevel;
@@ -34,6 +35,7 @@ final class ClusterQueries {
     private final NodeTable nodes;
     private final PoolTable pools;
     private final ChunkTable chunks;
+    private final DiskTable disks;
     private final ExtentManagerTable ems;
     private final RepositionTable repositions;
     private final Tables tables;
@@ -50,6 +52,7 @@ final class ClusterQueries {
         nodes = tables.nodes;
         pools = tables.pools;
         chunks = tables.chunks;
+        disks = tables.disks;
         ems = tables.ems;
         repositions = tables.repositions;
         this.replies = replies;
@@ -98,8 +101,17 @@ final class ClusterQueries {
                 .poorNodes(cluster.nodesWithDegradedNetwork())
                 .nodesBehindUplinks(cluster.nodesBehindUplinks())
                 .repositions(repositions.count())
-                .repositionMs(cluster.repositionMs());
+                .repositionMs(cluster.repositionMs())
+                .withoutSmart(chunksWithoutSmart());
         replies.send(query, status.encodedLength());
+    }
+
+    private long chunksWithoutSmart() {
+        int count = 0;
+        for (int chunk = 0; chunk < disks.highWater(); chunk++) {
+            count += disks.name(chunk, 0) != 0 && !disks.hasSmart(chunk) && chunks.isPresent(chunk) ? 1 : 0;
+        }
+        return count == 0 ? StatusReplyEncoder.withoutSmartNullValue() : count;
     }
 
     void stateHash(final CommandContext query) {

@@ -8,9 +8,11 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.DiskTable;
 import io.stowage.engine.state.DiskTable.Field;
+import io.stowage.engine.state.FileSystemTable;
 import io.stowage.engine.state.Tables;
 import java.util.function.IntPredicate;
 
@@ -19,6 +21,8 @@ final class DiskQueries {
     private final Replies replies;
     private final ChunkTable chunks;
     private final DiskTable disks;
+    private final FileSystemTable fileSystems;
+    private final ChunkSpaceTable space;
     private final IntPredicate hasFault;
     private final IntPredicate isKnown;
     private final Page page = new Page();
@@ -29,8 +33,10 @@ final class DiskQueries {
         this.replies = replies;
         chunks = tables.chunks;
         disks = tables.disks;
+        fileSystems = tables.fileSystems;
+        space = tables.chunkSpace;
         hasFault = chunk -> disks.get(chunk, Field.COMPUTED_PENALTY) != 0;
-        isKnown = hasFault.or(chunk -> disks.get(chunk, Field.IS_REPORTED) != 0);
+        isKnown = hasFault.or(chunk -> disks.get(chunk, Field.IS_REPORTED) != 0).or(fileSystems::isShared);
     }
 
     void disks(final CommandContext command) {
@@ -40,7 +46,7 @@ final class DiskQueries {
                 query.after(),
                 query.pageSize(),
                 DisksReplyEncoder.RowsEncoder.sbeBlockLength(),
-                disks.highWater(),
+                Math.max(disks.highWater(), fileSystems.highWater()),
                 isWanted);
         reply.wrapAndApplyHeader(replies.buffer(), 0, replies.messageHeader());
         Replies.fill(reply.header(), command, ResultCode.OK, Reason.NONE);
@@ -73,6 +79,12 @@ final class DiskQueries {
                 .score((short) disks.score(chunk))
                 .deservedScore((short) (DiskTable.FULL_SCORE - disks.get(chunk, Field.COMPUTED_PENALTY)))
                 .ailment(Ailment.get((short) disks.get(chunk, Field.FAULT)));
+        final long withheldBytes = fileSystems.withheldBytes(chunk, space);
+        row.withheldBytes(withheldBytes == 0 ? DisksReplyEncoder.RowsEncoder.withheldBytesNullValue() : withheldBytes)
+                .fileSystem(
+                        fileSystems.isShared(chunk)
+                                ? fileSystems.id(chunk)
+                                : DisksReplyEncoder.RowsEncoder.fileSystemNullValue());
         for (int i = 0; i < DiskTable.NAME_LENGTH; i++) {
             row.diskName(i, disks.name(chunk, i));
         }

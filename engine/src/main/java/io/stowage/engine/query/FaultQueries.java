@@ -35,6 +35,7 @@ final class FaultQueries {
     private static final long REFUSED_UNREGISTERED_MS = 3_600_000;
 
     private static final double NEAR_LIMIT = 0.8;
+    private static final int LISTED_IN_MEMORY = 16;
 
     private final Tables tables;
     private final Replies replies;
@@ -75,6 +76,7 @@ final class FaultQueries {
         host.accept(ofHost);
         addLimits();
         addIncompleteTables();
+        addChunksInMemory();
         if (cluster.restoredAtMs() != 0) {
             addRestore(ofHost, query.timestampMs());
         }
@@ -133,6 +135,21 @@ final class FaultQueries {
                 fault.found = missing;
                 fault.expected = tables.shortfalls.affectedChunks(em);
             }
+        }
+    }
+
+    private void addChunksInMemory() {
+        final int first = ofHost.count();
+        int count = 0;
+        for (int chunk = 0; chunk < tables.fileSystems.highWater(); chunk++) {
+            if (tables.fileSystems.isInMemory(chunk)
+                    && count++ < LISTED_IN_MEMORY
+                    && ofHost.count() < Troubles.CAPACITY - 1) {
+                ofHost.add(TroubleKind.IN_MEMORY, chunks.id(chunk));
+            }
+        }
+        for (int i = first; i < ofHost.count(); i++) {
+            ofHost.get(i).found = count;
         }
     }
 

@@ -115,13 +115,7 @@ public final class SpaceAccounting {
             final long usedByPrioritized,
             final long fence,
             final long position) {
-        final long growth = total - failed - space.capacity(chunk, tier);
-        space.capacity(chunk, tier, total, failed);
-        if (growth != 0) {
-            cluster.addCapacity(tier, growth);
-            candidates.capacityChanged(chunk, tier, growth);
-            limits.capacityChanged(chunk, tier);
-        }
+        final boolean isResized = resize(chunk, tier, total, failed);
         final boolean covered = fence >= space.seal(chunk, tier);
         final boolean ages = space.term(chunk, tier, Term.THIN_NEW_FRESH) != 0;
         applyThinUsage(chunk, tier, 0, usedByNormal, covered);
@@ -130,6 +124,22 @@ public final class SpaceAccounting {
         // every keepalive, a chunk whose fence always lags would never reach it.
         if (covered || ages) {
             space.seal(chunk, tier, position);
+        }
+        return isResized;
+    }
+
+    /**
+     * Sets the size of a chunk's tier, and how much of that has failed.
+     *
+     * @return whether the capacity changed; if so, call {@link CandidateIndex#chunkChanged}.
+     */
+    public boolean resize(final int chunk, final int tier, final long total, final long failed) {
+        final long growth = total - failed - space.capacity(chunk, tier);
+        space.capacity(chunk, tier, total, failed);
+        if (growth != 0) {
+            cluster.addCapacity(tier, growth);
+            candidates.capacityChanged(chunk, tier, growth);
+            limits.capacityChanged(chunk, tier);
         }
         return growth != 0;
     }

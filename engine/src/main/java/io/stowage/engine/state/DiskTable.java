@@ -105,6 +105,16 @@ public final class DiskTable extends RowTable {
         return degradedCount == 0 ? FULL_SCORE : FULL_SCORE - get(chunk, Field.PENALTY);
     }
 
+    /** Returns whether the chunk reports any SMART value. */
+    public boolean hasSmart(final int chunk) {
+        return (get(chunk, Field.KELVIN)
+                        | (get(chunk, Field.WARNINGS) & ~IO_ERRORS)
+                        | get(chunk, Field.SPARE_USED_PERCENT)
+                        | get(chunk, Field.WEAR_PERCENT)
+                        | get(chunk, Field.MEDIA_ERRORS))
+                != 0;
+    }
+
     public boolean isDegraded(final int chunk) {
         return score(chunk) != FULL_SCORE;
     }

@@ -60,6 +60,7 @@ public final class Tables implements AutoCloseable {
     public final PlanTable plan;
     public final NodeHealthTable nodeHealth;
     public final DiskTable disks;
+    public final FileSystemTable fileSystems;
     public final SpreadTable spread;
     public final StopCheckTable stopChecks;
     public final StopNodeTable stopNodes;
@@ -111,6 +112,7 @@ public final class Tables implements AutoCloseable {
         plan = new PlanTable(memory, limit.chunks());
         nodeHealth = new NodeHealthTable(memory, limit.nodes());
         disks = new DiskTable(memory, limit.chunks());
+        fileSystems = new FileSystemTable(memory, limit.chunks());
         spread = new SpreadTable(memory, extentWidths.capacity());
         stopChecks = new StopCheckTable(memory);
         stopNodes = new StopNodeTable(memory, limit.nodes());
@@ -154,7 +156,8 @@ public final class Tables implements AutoCloseable {
                                 shortfalls,
                                 nodeCopies,
                                 poolConfig,
-                                layouts))
+                                layouts,
+                                fileSystems))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(
@@ -236,6 +239,7 @@ public final class Tables implements AutoCloseable {
         other.slotWaiters.trimTo(other.chunks.highWater());
         other.plan.trimTo(other.chunks.highWater());
         other.disks.trimTo(other.chunks.highWater());
+        other.fileSystems.trimTo(other.chunks.highWater());
         other.nodeHealth.trimTo(other.nodes.highWater());
         other.nodeCopies.trimTo(other.nodes.highWater());
         other.poolConfig.trimTo(other.pools.highWater());
@@ -295,6 +299,7 @@ public final class Tables implements AutoCloseable {
         quotas.rebuildIndex(ems);
         extentWidths.rebuildIndex();
         disks.rebuildIndex();
+        fileSystems.rebuildIndex();
         shortfalls.rebuildIndex();
         rings.invalidate();
         stagedRows.rebuildIndex(openReports);

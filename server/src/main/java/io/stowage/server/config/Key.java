@@ -65,6 +65,12 @@ public enum Key {
             smallSize(512 << 10),
             "Maximum command size; a larger command is refused as malformed."),
 
+    TRIAL_ENABLED(
+            "trial.enabled",
+            bool(false),
+            "Whether this is a trial, whose data may be lost. The data directory and the chunks may then be on tmpfs, and"
+                    + " the agent chooses its directories itself. 'stowage up' implies it."),
+
     UPGRADE_LEVEL(
             "upgrade.level",
             oneOf(UpgradePolicy.AUTO),
@@ -347,11 +353,14 @@ public enum Key {
     AGENT_RACK("agent.rack", text("rack-1"), "Rack of this node."),
     AGENT_BRICK("agent.brick", text(""), "Chassis of this node. Empty: none."),
     AGENT_POOL("agent.pool", text(""), "Storage pool of this node's chunks. Empty: the default pool."),
-    AGENT_CHUNKS("agent.chunks", count(3), "Number of chunks on this node, if chunk-directories is empty."),
+    AGENT_CHUNKS(
+            "agent.chunks",
+            count(3),
+            "Number of directories that the agent chooses on the local file systems, if chunk-directories is empty. The default applies only in a trial."),
     AGENT_CHUNK_DIRECTORIES(
             "agent.chunk-directories",
             emptyList(),
-            "One directory per chunk. Empty: directories on this machine's local file systems."),
+            "One directory per chunk. Empty: a new agent waits for them, unless agent.chunks or trial.enabled is set."),
     AGENT_PERFORMANCE_DIRECTORIES(
             "agent.performance-directories",
             emptyList(),

@@ -85,6 +85,7 @@ public record Diagnosis(List<Finding> findings) {
             TierFindings.add(findings, seen.tiers(), seen.settings());
         }
         DirectoryFindings.add(findings, seen);
+        MemoryFindings.add(findings, seen);
         Causes.attribute(findings, seen);
         findings.sort(Comparator.comparing(Finding::level).reversed());
         return new Diagnosis(List.copyOf(findings));

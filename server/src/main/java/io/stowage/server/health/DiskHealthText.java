@@ -96,6 +96,11 @@ public final class DiskHealthText {
         add(words, disk.mediaErrors() > 0, Figures.count(disk.mediaErrors(), "media error"));
         add(words, disk.kelvin() > 0, celsius(disk));
         add(words, disk.linkMegabits() > 0, "link " + speed(disk.linkMegabits()));
+        add(
+                words,
+                disk.withheldBytes() > 0,
+                Figures.bytes(disk.withheldBytes())
+                        + " of its offer are not counted, because other chunks offer the same file system");
         return words.isEmpty() ? "nothing is measured" : String.join(", ", words);
     }
 

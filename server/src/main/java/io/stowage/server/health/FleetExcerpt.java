@@ -63,7 +63,7 @@ final class FleetExcerpt {
     /** Returns the ID of the chunk that a fault names, or 0. */
     private static int chunkOf(final TroubleRow fault) {
         return switch (fault.kind()) {
-            case DISK_GONE, DISK_MAYBE_EMPTY, REGISTRATION_REFUSED, CAPACITY_UNLICENSED -> fault.subject();
+            case DISK_GONE, DISK_MAYBE_EMPTY, REGISTRATION_REFUSED, CAPACITY_UNLICENSED, IN_MEMORY -> fault.subject();
             case SAFEGUARD_MISSING -> fault.reason() == Reason.NO_STORED_ID ? fault.subject() : 0;
             case DISK_FAULT -> (int) fault.found();
             default -> 0;

@@ -94,7 +94,10 @@ public enum HealthCode {
             "find the cause in that server's log, and repair the file or its permissions; it is retried every second",
             Level.WARN),
 
-    NO_CHUNKS("No chunk is registered yet.", "start 'stowage agent' on the storage nodes", Level.WARN),
+    NO_CHUNKS(
+            "No chunk is registered yet.",
+            "start 'stowage agent' on the storage nodes, with their disks in agent.chunk-directories",
+            Level.WARN),
     REPORT_REFUSED(
             "The space reports of running extent managers are refused, so their usage is counted incorrectly. Error: nothing is placed until the reports are accepted.",
             "start the daemon of the unknown chunk; if it is permanently gone, 'stowage chunk register ADDRESS:PORT --id CHUNK'. Do not remove the extent manager",
@@ -148,6 +151,10 @@ public enum HealthCode {
             "Chunk directories cannot be used, for example because no disk is mounted there or two paths lead to one directory. Other directories are not affected.",
             "mount the right disk or repair the directory; or correct agent.chunk-directories, and reload the agent. Its log has the full message",
             Level.WARN),
+    DATA_IN_MEMORY(
+            "The data directory of the server or leader, or the directories of chunks, are on tmpfs. A reboot erases them. Not raised in a [trial](../operating/shared-space.md#trials).",
+            "stop the server or daemon, copy its directory to a disk, and start it there; for a trial, start it with trial.enabled",
+            Level.WARN),
     AGENT_STATE_UNSAVED(
             "Agents cannot read or write `agent.json`. They serve their existing chunks, but create no new ones.",
             "check the free space and permissions of the agent's data directory; if the file is damaged, restore or remove it while all disks are mounted, and restart the agent",
@@ -199,7 +206,7 @@ public enum HealthCode {
             Level.WARN),
     CHUNK_EMPTIED(
             "Chunks that are being removed are now empty.",
-            "'stowage chunk complete-removal CHUNK', or repeat the command that started the replacement or removal; then the disk can be pulled. Remove a drained node with 'stowage node remove'",
+            "'stowage chunk complete-removal CHUNK', or repeat the command that started the replacement or removal; then the disk can be pulled, unless it holds other chunks. Remove a drained node with 'stowage node remove'",
             Level.WARN),
     CHUNK_FAULTY(
             "Chunks report an error in their disk or daemon.",

@@ -22,6 +22,7 @@ import io.stowage.server.driver.MediaFilesWatch;
 import io.stowage.server.driver.UdpEndpoint;
 import io.stowage.server.host.Host;
 import io.stowage.server.host.MachineSetup;
+import io.stowage.server.host.MemoryDirectory;
 import io.stowage.server.ingress.AuditEntries;
 import io.stowage.server.ingress.RequestAdapter;
 import io.stowage.server.ingress.UnloggedKeepAlives;
@@ -128,7 +129,11 @@ public final class ServerAssembly implements AutoCloseable {
         final long low = state.clusterId().getLeastSignificantBits();
         final Engine engine = state.engine();
         ctx.sessions().access().attach(engine);
-        engine.troublesOfHost(host.authenticationMonitor()::addFaults);
+        final MemoryDirectory memory = new MemoryDirectory(ctx);
+        engine.troublesOfHost(faults -> {
+            host.authenticationMonitor().addFaults(faults);
+            memory.addFault(faults);
+        });
         final DatagramLink datagrams = udp == null || ctx.datagramPort() == StandaloneServer.Context.NO_DATAGRAMS
                 ? null
                 : new DatagramLink(ctx.limits());

@@ -131,7 +131,8 @@ class AgentDisksIT {
             agent.await("chunk 2 is HEALTHY");
 
             // when a disk that works is replaced
-            assertThat(server.run("chunk", "replace", "1", "--yes").out()).contains("may be pulled now");
+            assertThat(server.run("chunk", "replace", "1", "--yes").out())
+                    .containsPattern("do not pull .*, which holds chunk 2");
             agent.await("it was removed");
             Files.move(first, directory.resolve("away"), StandardCopyOption.ATOMIC_MOVE);
             Files.createDirectory(first);

@@ -41,6 +41,7 @@ class AgentIT {
         try (ServerProcess wrong = serve(serverDirectory, port);
                 ServerProcess agent = ServerProcess.start(
                         "agent",
+                        "--trial",
                         "--dir",
                         agentDirectory.toString(),
                         "--connect",
@@ -78,7 +79,7 @@ class AgentIT {
 
         try (ServerProcess server = serve(serverDirectory, port);
                 ServerProcess agent = ServerProcess.start(
-                        "agent", "--dir", agentDirectory.toString(), "--connect", "localhost:" + port)) {
+                        "agent", "--trial", "--dir", agentDirectory.toString(), "--connect", "localhost:" + port)) {
             agent.await("trying again");
             Files.copy(
                     serverDirectory.resolve("secrets.agent"),
@@ -96,7 +97,12 @@ class AgentIT {
         final int port = FreePorts.inARow(2);
         try (ServerProcess first = serve(serverDirectory, port);
                 ServerProcess agent = ServerProcess.start(
-                        "agent", "--dir", scratch.resolve("agent").toString(), "--connect", "localhost:" + port)) {
+                        "agent",
+                        "--trial",
+                        "--dir",
+                        scratch.resolve("agent").toString(),
+                        "--connect",
+                        "localhost:" + port)) {
             agent.await("is HEALTHY");
             first.kill();
             agent.await("is lost; reconnecting");
@@ -113,6 +119,7 @@ class AgentIT {
         try (ServerProcess agent = ServerProcess.startThrough(
                 List.of("unshare", "--map-root-user", "--net"),
                 "agent",
+                "--trial",
                 "--dir",
                 scratch.resolve("agent").toString(),
                 "--connect",

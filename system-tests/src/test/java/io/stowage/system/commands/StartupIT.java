@@ -75,8 +75,8 @@ class StartupIT {
 
             fleet.start(0);
             fleet.process(0).await("serving TLS");
-            try (ServerProcess agent =
-                    ServerProcess.start("agent", "--dir", fleet.directory(0).toString())) {
+            try (ServerProcess agent = ServerProcess.start(
+                    "agent", "--trial", "--dir", fleet.directory(0).toString())) {
                 assertThat(fleet.process(0).await("at step CANVASS")).contains("INFO");
                 // Both commands keep their default limit. A first attempt lasts as long as --timeout, so a longer one
                 // would only delay the notice.

@@ -77,7 +77,8 @@ class AgentAddressIT {
 
     @Test
     void shouldAskRatherThanTakeTheBridge() {
-        final ServerProcess agent = start("n1", "agent", "--dir", directory("n1"), "--connect", "172.17.0.2:5707");
+        final ServerProcess agent =
+                start("n1", "agent", "--trial", "--dir", directory("n1"), "--connect", "172.17.0.2:5707");
 
         assertThat(agent.awaitExit()).isEqualTo(ExitCode.FAILED);
         assertThat(String.join("\n", agent.output())).contains("container bridge docker0", "--data-ip");

@@ -162,6 +162,7 @@ class SharedSpaceIT {
     private ServerProcess agent(final List<String> directories, final String... options) {
         final List<String> all = new ArrayList<>(List.of("--connect", server.endpoint()));
         all.addAll(List.of(options));
+        all.add("--trial");
         return lab.agent("n1", 1, directories, all.toArray(String[]::new));
     }
 

@@ -79,6 +79,7 @@ class InstallationIT {
         assertThat(run("sudo systemctl stop stowage; sudo ls /var/lib/stowage").lines())
                 .containsExactly("secrets", "stowage.conf");
 
+        run("echo 'trial.enabled = true' >>'my files/member-0/stowage.conf'");
         run("sudo mount -t tmpfs data /var/lib/stowage; sudo mkdir /var/lib/stowage/lost+found");
         run("sudo stowage-*/install member 'my files/member-0'");
         machines.awaitReady(MACHINE, "stowage");

@@ -256,7 +256,7 @@ class KubernetesIT {
             node.run(INSTALLATION
                     .commands("Start the agents")
                     .replace(" topology.stowage.io/rack=rack-7", "")
-                    .replace("--wait", "--set agents.disks=/var/lib/disks"));
+                    .replace("--wait", "--set agents.disks=/var/lib/disks,agents.settings.trial.enabled=true"));
             node.await("kubectl logs daemonset/stowage-agent -c location", "kubectl label node node topology.stowage");
             node.run("kubectl label node node topology.stowage.io/rack=rack-7");
             node.await("ls /var/lib/disks/b*", "stowage-chunk");

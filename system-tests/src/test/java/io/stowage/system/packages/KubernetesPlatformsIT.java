@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledIfSystemProperty(named = "assembly.skipAssembly", matches = "true", disabledReason = "no image was built")
 @Tag("long")
 class KubernetesPlatformsIT {
-    private static final String AGENTS = "agents.nodeSelector.role=storage,agents.disks=/var/lib/disks";
+    private static final String AGENTS =
+            "agents.nodeSelector.role=storage,agents.disks=/var/lib/disks,agents.settings.trial.enabled=true";
     private static final String STATUS = "kubectl exec stowage-0 -- stowage status --timeout 120";
     private static final String FAMILIES = "kubectl get service stowage -o jsonpath={.spec.ipFamilies[*]}";
     private static final String USER = "kubectl exec stowage-0 -- ls -lnd /proc/1 | cut -d ' ' -f 3,4";

@@ -145,6 +145,8 @@ class SystemdClusterIT {
 
     private void distributeFiles() throws IOException {
         machines.run(FIRST, commands.get(1));
+        // These machines have no disks to name.
+        machines.run(FIRST, "echo 'agent.chunks = 3' | tee -a files/member-*/stowage.conf");
         for (final String host : HOSTS) {
             machines.run(
                     FIRST,

@@ -60,6 +60,7 @@ class SystemdServerIT {
         machines.await(HOST, "systemctl show stowage | grep -x NRestarts=1");
         assertServesItsData();
 
+        run("echo 'agent.chunks = 3' | sudo tee -a /etc/stowage/stowage.conf");
         run("sudo systemctl enable --now stowage-agent; sudo apt remove -y stowage");
         assertThat(run("pgrep -au stowage || true; find /dev/shm -user stowage -prune"))
                 .isEmpty();
@@ -103,6 +104,8 @@ class SystemdServerIT {
         // Without a default route, the agent takes the loopback address, which has no link speed.
         run("sudo ip route add default dev host0");
         run("sudo stowage-setup standalone --with-agent");
+        machines.await(HOST, "systemctl show stowage-agent | grep '^StatusText=waiting for agent.chunk-directories'");
+        run("echo 'trial.enabled = true' | sudo tee -a /etc/stowage/stowage.conf; sudo systemctl reload stowage-agent");
         machines.awaitReady(HOST, "stowage-agent");
         assertThat(run("sudo cat /var/lib/stowage/agent.json")).doesNotContain("/var/tmp");
         machines.await(HOST, STOWAGE + "chunk show 1 --json | grep '\"latencyMicros\":[1-9].*\"linkMegabits\":[1-9]'");

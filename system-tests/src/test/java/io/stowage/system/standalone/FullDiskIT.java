@@ -196,7 +196,7 @@ class FullDiskIT {
 
     private ServerProcess start(final String... settings) {
         final Program program = Program.current().small("limits.nodes=1024", "limits.chunks=1024");
-        return ServerProcess.serve(program.with(settings), directory(), 0);
+        return ServerProcess.serve(program.with(settings).with("trial.enabled=true"), directory(), 0);
     }
 
     private static BlockingOperator connect(final FaultClients clients, final ServerProcess server) {

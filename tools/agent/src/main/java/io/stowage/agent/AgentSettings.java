@@ -8,6 +8,7 @@ import java.util.List;
  *
  * @param isChunkCountExplicit whether the command line gave the number of chunks.
  * @param areDirectoriesExplicit whether the command line gave the chunk directories.
+ * @param isTrial whether new chunks may be on tmpfs.
  */
 public record AgentSettings(
         Node node,
@@ -20,7 +21,8 @@ public record AgentSettings(
         boolean areDirectoriesExplicit,
         boolean probesWrites,
         ExpectedMounts mounts,
-        SpaceStatements space) {
+        SpaceStatements space,
+        boolean isTrial) {
     private static final int CHUNKS_MAX = 256;
 
     /** The node's identity and location. An empty name or address is detected on the machine. */

@@ -117,7 +117,7 @@ public final class ChunkAgent implements AutoCloseable {
         directory = new ChunkDirectory(site, disks)
                 .intervalNs(plan.keepAliveIntervalNs())
                 .writeProbe(plan.settings().probesWrites())
-                .probe(this::addNetwork)
+                .probe(measurement -> addNetwork(measurement.inMemory(isInMemory())))
                 .warnings(new SpaceWarnings("agent.shared-space", this::logSpaceWarning))
                 .log(LOGGER::info);
     }
@@ -162,7 +162,8 @@ public final class ChunkAgent implements AutoCloseable {
         if (open != null) {
             return work + poll(open);
         }
-        if (directory.isPresent() && !isFenced && (!site().isNew() || (mayRegister && node.mayCreate(site())))) {
+        final boolean mayCreate = mayRegister && node.mayCreate(site()) && !isInMemory();
+        if (directory.isPresent() && !isFenced && (!site().isNew() || mayCreate)) {
             connect();
             return 1;
         }
@@ -308,6 +309,10 @@ public final class ChunkAgent implements AutoCloseable {
                             + (plan.hasBridgeAddress() ? ", that of a container bridge" : ""));
         } else if ((directory.isMissing() || site().isNew()) && node.mayBeClone()) {
             fault = node.cloneFault();
+        } else if (site().isNew() && client == null && isInMemory()) {
+            fault = new Fault(
+                    DiskFault.UNUSABLE,
+                    "a reboot erases tmpfs, so use a disk, or --trial for a trial: " + site().directory());
         } else {
             fault = isRemoved ? Fault.NONE : directory.fault().or(node.stateFault());
         }
@@ -316,6 +321,11 @@ public final class ChunkAgent implements AutoCloseable {
         } else if (before.exists() && !fault.exists() && !isRemoved) {
             LOGGER.info("chunk {} on port {}: {} has no fault any more", chunk(), site().port(), site().directory());
         }
+    }
+
+    /** Returns whether the directory is on tmpfs although this is no trial. */
+    private boolean isInMemory() {
+        return directory.isInMemory() && !plan.settings().isTrial();
     }
 
     /** Returns whether the chunk must be declared lost. An unresponsive disk may only be slow, so the normal timeout applies to it. */
@@ -553,8 +563,7 @@ public final class ChunkAgent implements AutoCloseable {
             isRemoved = reason == Reason.CHUNK_REMOVED;
             if (isRemoved) {
                 isRetryable = false;
-                refuse("it was removed, and its disk may be pulled; an empty one at " + site().directory()
-                        + " becomes a new chunk");
+                refuse("it was removed; an empty disk at " + site().directory() + " becomes a new chunk");
                 return;
             }
             // A wrong secret or a wrong cluster can be fixed on the server, so keep retrying.

@@ -9,6 +9,7 @@ import io.stowage.client.chunk.ChunkSettings;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.Tier;
+import io.stowage.codecs.wire.MountedFileSystem;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A chunk that cannot be written receives no new data, and one that cannot be read sends no keepalives. Both return
  * automatically. A missing disk is reported with {@link ChunkClient#diskGone}, and needs a new client once it
  * {@linkplain #isPresent is present} again. The directories of one process divide the space that they share, as on one
- * file system or ZFS pool. Separate processes do not, and get a {@linkplain #spaceWarning warning} instead.
+ * file system or ZFS pool. The server divides it among separate processes.
  *
  * <p>Its checks are periodic, so also pass each request through {@link ChunkClient#withOwnDisk}.
  *
@@ -240,8 +241,8 @@ public final class ChunkDirectory implements AutoCloseable {
     }
 
     /**
-     * Warns of space that this process cannot vouch for: space in tmpfs, and space that another agent or daemon on this
-     * machine also offers. Each change is logged too, by the {@link System.Logger} with this class's name.
+     * Warns of space that this process cannot vouch for: space in tmpfs, and space that a process on this machine
+     * also offers to another cluster. Each change is logged too, by the {@link System.Logger} with this class's name.
      *
      * @return the causes and their remedies in one line, or an empty string if there are none.
      */
@@ -437,7 +438,12 @@ public final class ChunkDirectory implements AutoCloseable {
         if (offered == null || mounted == null || client == null || client.state() == ChunkState.STOPPED) {
             withdrawOffer();
         } else {
-            warnings.poll(offered, mounted.disk().mount(), nowNs, MEASUREMENTS_PER_COMPARISON * intervalNs);
+            warnings.poll(
+                    offered,
+                    client.clusterId(),
+                    mounted.disk().mount(),
+                    nowNs,
+                    MEASUREMENTS_PER_COMPARISON * intervalNs);
         }
     }
 
@@ -483,6 +489,7 @@ public final class ChunkDirectory implements AutoCloseable {
         final boolean isLimited =
                 !offers.isEmpty() && offers.values().stream().allMatch(offer -> offer.maxBytes() < Long.MAX_VALUE);
         offered = disk.space().offer(space.capacityBytes() - leftBytes, isLimited);
+        space.share().addTo(measurement);
         disk.watchdog().addTo(measurement, space.sharers());
         additions.measure(measurement.ioErrors(disk.watchdog().hasIoErrors()));
     }
@@ -537,6 +544,12 @@ public final class ChunkDirectory implements AutoCloseable {
     /** Returns whether the directory holds no disk, or another one. */
     boolean isMissing() {
         return last.presence() == Presence.MISSING || last.presence() == Presence.EMPTY;
+    }
+
+    /** Returns whether a reboot erases the directory. */
+    boolean isInMemory() {
+        final DirectoryCheck.Disk disk = last.disk();
+        return disk != null && MountedFileSystem.isMemory(disk.mount().type());
     }
 
     boolean isUnreadable() {

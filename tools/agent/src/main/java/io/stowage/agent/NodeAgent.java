@@ -97,6 +97,11 @@ public final class NodeAgent implements AutoCloseable {
         return agent;
     }
 
+    /** Returns whether an agent has served chunks from a data directory before. */
+    public static boolean hasChunks(final Path dataDirectory) {
+        return !AgentState.load(dataDirectory).sites().isEmpty();
+    }
+
     private ChunkAgent chunk(final ChunkSite site) {
         final List<Supplier<SessionContext>> channels = connection.chunkChannels().get().stream()
                 .<Supplier<SessionContext>>map(

@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
 /**
- * Announces a chunk's offer to the other processes of this machine, and finds out whether they offer the same space. Never
- * blocks. Confined to one thread, apart from its own worker.
+ * Announces a chunk's offer to the other processes of this machine, and finds out whether they offer the same space to
+ * another cluster, which no server can know. Never blocks. Confined to one thread, apart from its own worker.
  */
 final class OfferWatch implements AutoCloseable {
     /** The processes measure at different moments, so an excess below one part in this many does not count. */
@@ -37,13 +38,14 @@ final class OfferWatch implements AutoCloseable {
     private boolean isClosed;
 
     /** Repeats the announcement and the comparison if the interval has passed. */
-    void poll(final SpaceOffer offer, final long nowNs, final long intervalNs) {
+    void poll(final SpaceOffer offer, final UUID cluster, final long nowNs, final long intervalNs) {
         final Optional<String> compared = Objects.requireNonNullElse(comparison.take(), Optional.empty());
         conflict = compared.orElse(conflict);
         if (comparison.isDue(nowNs, intervalNs)) {
             comparison.start(nowNs, () -> {
-                announce(SpaceDemand.of(offer, chunk));
-                return Optional.of(conflictOf(offer, readDemands()));
+                final Offerer own = Offerer.serving(cluster);
+                announce(SpaceDemand.of(offer, own, chunk));
+                return Optional.of(conflictOf(offer, own, readDemands()));
             });
         }
     }
@@ -80,14 +82,14 @@ final class OfferWatch implements AutoCloseable {
     }
 
     /** Describes the first limit of an offer that this and other processes exceed together. The demands include its own. */
-    static String conflictOf(final SpaceOffer offer, final Collection<SpaceDemand> demands) {
+    static String conflictOf(final SpaceOffer offer, final Offerer own, final Collection<SpaceDemand> demands) {
         for (final SpaceLimit limit : offer.limits()) {
             final String identifier = SpaceDemand.identify(limit);
             final List<SpaceDemand> all = demands.stream()
                     .filter(demand -> demand.limit().equals(identifier) && demand.bytes() > 0)
                     .toList();
             final List<SpaceDemand> others = all.stream()
-                    .filter(demand -> !demand.offerer().equals(Offerer.THIS))
+                    .filter(demand -> !own.dividesWith(demand.offerer()))
                     .toList();
             final long demandBytes = all.stream().mapToLong(SpaceDemand::bytes).reduce(0, SpaceView::sum);
             final boolean isExceeded = demandBytes > SpaceView.sum(limit.bytes(), limit.bytes() / TOLERANCE_DIVISOR);

@@ -123,13 +123,18 @@ final class SharedSpace {
         final List<Claim> claims = isOwnScanned
                 ? scannedClaims(hasThin)
                 : members.stream().map(view -> claim(view, 0, 0, 0)).toList();
-        final Share target = share(claims, bytes -> bytes - Math.min(bytes / RESERVE_DIVISOR, MAX_RESERVE_BYTES));
+        final Share target = share(claims, SharedSpace::withoutReserve);
         if (target.capacityBytes() > MAX_CAPACITY_BYTES) {
             return new Offer(MAX_CAPACITY_BYTES, "is limited by the largest size of a chunk, 256 TiB");
         }
         final long mostBytes = Math.min(share(claims, bytes -> bytes).capacityBytes(), MAX_CAPACITY_BYTES);
         final Cause cause = target.cause();
         return new Offer(steady(target.capacityBytes(), mostBytes, formerBytes), cause == null ? "" : describe(cause));
+    }
+
+    /** Returns the part of some free space that chunks may offer. */
+    static long withoutReserve(final long freeBytes) {
+        return freeBytes - Math.min(freeBytes / RESERVE_DIVISOR, MAX_RESERVE_BYTES);
     }
 
     private List<Claim> scannedClaims(final boolean hasThin) {

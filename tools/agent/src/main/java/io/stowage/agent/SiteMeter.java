@@ -57,7 +57,7 @@ final class SiteMeter {
      * @param sharers the number of chunks on its device.
      * @param note why it offers less than its part of its own file system; empty if it does not.
      */
-    record Measured(long capacityBytes, long thinUsedBytes, int sharers, String note) {}
+    record Measured(long capacityBytes, long thinUsedBytes, int sharers, String note, FileSystemShare share) {}
 
     SiteMeter(final Path directory, final DirectoryCheck.Disk disk, final SpaceStatements statements) {
         this.directory = directory;
@@ -182,7 +182,12 @@ final class SiteMeter {
         final long otherCount = others.stream()
                 .filter(other -> SpaceProbe.keyOf(other.disk().mount()).equals(device))
                 .count();
-        return new Measured(offer.capacityBytes(), hasThin ? thinUsedBytes() : 0, (int) otherCount + 1, offer.note());
+        return new Measured(
+                offer.capacityBytes(),
+                hasThin ? thinUsedBytes() : 0,
+                (int) otherCount + 1,
+                offer.note(),
+                FileSystemShare.of(view, hasThin));
     }
 
     /** Describes an offer of the given size, which the daemon may have limited. */

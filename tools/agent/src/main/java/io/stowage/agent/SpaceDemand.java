@@ -27,9 +27,17 @@ record SpaceDemand(String limit, Offerer offerer, int chunk, long bytes, boolean
 
     /** A process. The processes of different containers can have one process ID, so it also has a random token. */
     record Offerer(long processId, String token) {
-        static final Offerer THIS = new Offerer(
-                ProcessHandle.current().pid(),
-                Long.toHexString(UUID.randomUUID().getLeastSignificantBits()));
+        private static final String RANDOM = Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
+
+        /** Returns this process, with a token that begins with the cluster that it serves. */
+        static Offerer serving(final UUID cluster) {
+            return new Offerer(ProcessHandle.current().pid(), Integer.toHexString(cluster.hashCode()) + '_' + RANDOM);
+        }
+
+        /** Returns whether this process or its server divides the space with the other one. */
+        boolean dividesWith(final Offerer other) {
+            return other.token.endsWith(RANDOM) || other.token.startsWith(token.substring(0, token.indexOf('_') + 1));
+        }
     }
 
     /** Returns the identifier of a limit, which is short whatever the length of its key. */
@@ -39,12 +47,12 @@ record SpaceDemand(String limit, Offerer offerer, int chunk, long bytes, boolean
     }
 
     /** Returns the demand of one of this process's chunks on each of its limits, which begin with its own. */
-    static List<SpaceDemand> of(final SpaceOffer offer, final int chunk) {
+    static List<SpaceDemand> of(final SpaceOffer offer, final Offerer offerer, final int chunk) {
         final List<SpaceDemand> demands = new ArrayList<>();
         long unwrittenBytes = Math.max(0, offer.capacityBytes() - offer.ownBytes());
         for (final SpaceLimit limit : offer.limits()) {
             final long bytes = limit.kind() == Kind.SIZE ? offer.capacityBytes() : unwrittenBytes;
-            demands.add(new SpaceDemand(identify(limit), Offerer.THIS, chunk, bytes, offer.isSized()));
+            demands.add(new SpaceDemand(identify(limit), offerer, chunk, bytes, offer.isSized()));
             unwrittenBytes = Math.max(0, unwrittenBytes - limit.reservedBytes());
         }
         return demands;

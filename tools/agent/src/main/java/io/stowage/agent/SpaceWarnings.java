@@ -1,8 +1,9 @@
 package io.stowage.agent;
 
+import io.stowage.codecs.wire.MountedFileSystem;
 import io.stowage.probe.FileSystemReport;
 import java.lang.System.Logger.Level;
-import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Warns while a chunk offers space that this process cannot vouch for, and logs when that begins and ends. Not thread-safe. */
 final class SpaceWarnings implements AutoCloseable {
-    private static final Set<String> MEMORY_TYPES = Set.of("tmpfs", "devtmpfs", "ramfs");
-
     private final String sizeSetting;
     private final BiConsumer<Level, String> log;
     private @Nullable OfferWatch watch;
@@ -24,8 +23,13 @@ final class SpaceWarnings implements AutoCloseable {
         this.log = log;
     }
 
-    /** Checks the chunk's current offer, and compares it with those of other processes once in each interval. */
-    void poll(final SpaceOffer offer, final FileSystemReport mount, final long nowNs, final long intervalNs) {
+    /** Checks the chunk's current offer, and compares it with those to other clusters once in each interval. */
+    void poll(
+            final SpaceOffer offer,
+            final UUID cluster,
+            final FileSystemReport mount,
+            final long nowNs,
+            final long intervalNs) {
         if (watch == null) {
             watch = new OfferWatch();
             memory = memoryWarning(mount);
@@ -34,7 +38,7 @@ final class SpaceWarnings implements AutoCloseable {
             }
         }
         final String before = watch.conflict();
-        watch.poll(offer, nowNs, intervalNs);
+        watch.poll(offer, cluster, nowNs, intervalNs);
         if (!watch.conflict().equals(before)) {
             sharing = sharingWarning(watch.conflict());
             if (sharing.isEmpty()) {
@@ -46,7 +50,7 @@ final class SpaceWarnings implements AutoCloseable {
     }
 
     private static String memoryWarning(final FileSystemReport mount) {
-        return MEMORY_TYPES.contains(mount.type())
+        return MountedFileSystem.isMemory(mount.type())
                 ? "it is on " + mount.type() + ", which is memory: a reboot erases its data,"
                         + " and the machine may not have the space that it reports; use a directory on a disk"
                 : "";
@@ -55,8 +59,9 @@ final class SpaceWarnings implements AutoCloseable {
     private String sharingWarning(final String conflict) {
         return conflict.isEmpty()
                 ? ""
-                : conflict + ", so writes can fail in space that Stowage has granted; divide the space with "
-                        + sizeSetting + ", or let one process serve all its directories";
+                : conflict
+                        + ", which serves another cluster or is older than 0.9, so writes can fail in space that Stowage"
+                        + " has granted; divide the space with " + sizeSetting;
     }
 
     /** Returns the current warnings in one line; empty if there are none. */

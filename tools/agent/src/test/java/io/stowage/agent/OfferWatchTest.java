@@ -7,10 +7,12 @@ import io.stowage.probe.SpaceLimit;
 import io.stowage.probe.SpaceLimit.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class OfferWatchTest {
     private static final SpaceLimit DISK = new SpaceLimit("the disk", Kind.FREE, 1_000);
+    private static final Offerer OWN = Offerer.serving(new UUID(0, 0xCAFE_F00DL));
     private static final String CONFLICT = "the disk is also offered by process 7";
 
     @Test
@@ -20,6 +22,18 @@ class OfferWatchTest {
         assertThat(conflict(sized(500, 0), sized(500, 0))).isEmpty();
         assertThat(conflict(all(950, DISK), all(950, new SpaceLimit("another disk", Kind.FREE, 1_000))))
                 .isEmpty();
+    }
+
+    @Test
+    void shouldLeaveTheProcessesOfOneCluster() {
+        final SpaceOffer offer = all(950, DISK);
+        final List<SpaceDemand> demands = new ArrayList<>(SpaceDemand.of(offer, OWN, 1));
+
+        demands.addAll(SpaceDemand.of(offer, new Offerer(6, "cafef00d_1"), 1));
+        assertThat(OfferWatch.conflictOf(offer, OWN, demands)).isEmpty();
+
+        demands.addAll(SpaceDemand.of(offer, new Offerer(7, "cafe_2"), 1));
+        assertThat(OfferWatch.conflictOf(offer, OWN, demands)).isEqualTo(CONFLICT);
     }
 
     @Test
@@ -53,7 +67,7 @@ class OfferWatchTest {
     @Test
     void shouldFitTheLargestDemandIntoASocketNameAndIgnoreOtherTexts() {
         final SpaceDemand largest = new SpaceDemand(
-                SpaceDemand.identify(DISK), new Offerer(4_194_304, Offerer.THIS.token()), 999_999_999, 1L << 48, true);
+                SpaceDemand.identify(DISK), new Offerer(4_194_304, OWN.token()), 999_999_999, 1L << 48, true);
 
         assertThat(largest.text()).hasSizeLessThanOrEqualTo(107);
         assertThat(SpaceDemand.parse(largest.text())).contains(largest);
@@ -62,11 +76,11 @@ class OfferWatchTest {
     }
 
     private static String conflict(final SpaceOffer own, final SpaceOffer ofOtherProcess) {
-        final List<SpaceDemand> demands = new ArrayList<>(SpaceDemand.of(own, 1));
-        for (final SpaceDemand its : SpaceDemand.of(ofOtherProcess, 1)) {
+        final List<SpaceDemand> demands = new ArrayList<>(SpaceDemand.of(own, OWN, 1));
+        for (final SpaceDemand its : SpaceDemand.of(ofOtherProcess, OWN, 1)) {
             demands.add(new SpaceDemand(its.limit(), new Offerer(7, "other"), 1, its.bytes(), its.isSized()));
         }
-        return OfferWatch.conflictOf(own, demands);
+        return OfferWatch.conflictOf(own, OWN, demands);
     }
 
     private static SpaceOffer all(final long capacityBytes, final SpaceLimit... limits) {

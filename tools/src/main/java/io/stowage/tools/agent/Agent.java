@@ -12,6 +12,7 @@ import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.connect.ConnectOptions;
 import io.stowage.tools.settings.DataDirectory;
+import io.stowage.tools.settings.TrialOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,9 @@ public final class Agent implements Runnable {
     @Mixin
     private AgentOptions options = new AgentOptions();
 
+    @Mixin
+    private TrialOption trial = new TrialOption();
+
     @Option(names = "--seconds", paramLabel = "N", description = "Stop after this many seconds.")
     private @Nullable Double seconds;
 
@@ -53,10 +57,13 @@ public final class Agent implements Runnable {
         connect.directory().create();
         final Path directory = connect.directory().ofServerOrMember();
         final Hangup hangup = Hangup.listen();
-        final Settings settings = settings(directory);
+        final Settings first = settings(directory);
         try (Running running = Running.until(seconds, spec.commandLine());
                 ReadinessReporter readiness = ReadinessReporter.start()) {
-            runConnected(directory, settings, hangup, running, readiness);
+            final Settings settings = awaitDirectories(directory, first, hangup, running, readiness);
+            if (settings != null) {
+                runConnected(directory, settings, hangup, running, readiness);
+            }
             // A local server takes its shared memory with it when it stops, so its successor needs a new connection.
             while (running.shouldContinue()) {
                 readiness.report("the server to start again");
@@ -67,6 +74,35 @@ public final class Agent implements Runnable {
                 }
             }
         }
+    }
+
+    /**
+     * Waits until the settings define the chunks, so that a new agent does not put them on the system disk unasked.
+     * Returns those settings, or null if the agent was stopped before.
+     */
+    private @Nullable Settings awaitDirectories(
+            final Path directory,
+            final Settings first,
+            final Hangup hangup,
+            final Running running,
+            final ReadinessReporter readiness) {
+        if (options.definesChunks(first) || NodeAgent.hasChunks(directory)) {
+            return first;
+        }
+        final Terminal terminal = Invocation.of(spec).terminal();
+        terminal.error("waiting for disks: name them in agent.chunk-directories and reload the agent (SIGHUP), or"
+                + " start it with --chunk-dir; with --trial, it chooses directories itself");
+        terminal.flush();
+        readiness.report("agent.chunk-directories");
+        readiness.endStartup();
+        while (running.shouldContinue()) {
+            final Settings reloaded = hangup.take() ? settings(directory) : first;
+            if (options.definesChunks(reloaded)) {
+                return reloaded;
+            }
+            running.sleep(RECONNECT_INTERVAL_NS);
+        }
+        return null;
     }
 
     /** Runs the agent until it is stopped, or its connection has lost its media driver. */
@@ -107,6 +143,6 @@ public final class Agent implements Runnable {
                 connect.directory().configurationFile(directory),
                 Invocation.of(spec).overrides());
         settings.warnings().forEach(warning -> Invocation.of(spec).terminal().error("warning: " + warning));
-        return settings;
+        return trial.over(settings);
     }
 }

@@ -28,13 +28,14 @@ import picocli.CommandLine.Option;
 public final class AgentOptions {
     private static final long SECRET_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    @Option(names = "--chunks", paramLabel = "N", description = "Chunks on this machine. Default: 3.")
+    @Option(
+            names = "--chunks",
+            paramLabel = "N",
+            description =
+                    "Let the agent choose this many directories on this machine's local disks. Default in a trial: 3.")
     private @Nullable Integer chunks;
 
-    @Option(
-            names = "--chunk-dir",
-            paramLabel = "DIR",
-            description = "Directory of a chunk. Repeatable. Default: directories on this machine's local disks.")
+    @Option(names = "--chunk-dir", paramLabel = "DIR", description = "Directory of a chunk. Repeatable.")
     private List<Path> chunkDirectories = List.of();
 
     @Option(
@@ -123,7 +124,18 @@ public final class AgentOptions {
                 new ExpectedMounts(
                         Path.of("/").resolve(settings.string(Key.AGENT_HOST_ROOT)),
                         settings.isTrue(Key.AGENT_REQUIRE_MOUNT_POINTS)),
-                SpaceSettings.read(settings));
+                SpaceSettings.read(settings),
+                settings.isTrue(Key.TRIAL_ENABLED));
+    }
+
+    /** Returns whether the operator has named the chunks' directories, or has left their choice to the agent. */
+    boolean definesChunks(final Settings configuration) {
+        final AgentSettings settings = over(configuration);
+        return !settings.chunkDirectories().isEmpty()
+                || !settings.performanceDirectories().isEmpty()
+                || settings.isChunkCountExplicit()
+                || configuration.isSet(Key.AGENT_CHUNKS)
+                || settings.isTrial();
     }
 
     /** A server on this machine shares the agent's configuration. */

@@ -75,10 +75,11 @@ final class ChunkActions {
             if (options.isDryRun()) {
                 return drain.preview(this);
             }
+            final SharedDisk disk = SharedDisk.of(operator, fleet, chunk);
             drain.run(verb + ' ' + subject + '?', confirmation, options, false);
             // Query the cluster again, because the drain may have taken a long time.
-            final String done =
-                    subject + " is removed: its disk may be pulled now" + next.apply(Fleet.of(operator), row);
+            final Fleet remaining = Fleet.of(operator);
+            final String done = subject + " is removed: " + disk.advice(remaining) + next.apply(remaining, row);
             return printOutcome(
                     drain.outcome(),
                     drain.isDone() ? done : drain.unfinished(subject + " is not empty yet"),

@@ -49,6 +49,7 @@ public record DiskLines(List<DiskRow> disks, Fleet fleet) {
                         .with("kelvin", disk.kelvin())
                         .with("linkMegabits", disk.linkMegabits())
                         .with("linkBestMegabits", disk.linkBestMegabits())
+                        .with("withheldBytes", disk.withheldBytes())
                         .with("text", DiskHealthText.of(disk, fleet)))
                 .toList();
     }

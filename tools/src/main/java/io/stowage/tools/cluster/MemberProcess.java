@@ -115,7 +115,7 @@ final class MemberProcess implements AutoCloseable {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
-        command.addAll(List.of("serve", "--dir", directory.toString()));
+        command.addAll(List.of("serve", "--trial", "--dir", directory.toString()));
         overrides.forEach((key, value) -> command.addAll(List.of("-D", key + '=' + value)));
         final Path log = directory.resolve(LOG);
         try {

@@ -8,6 +8,7 @@ import io.stowage.engine.state.Setting;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.config.Key;
 import io.stowage.server.encryption.TlsCiphers;
+import io.stowage.server.host.MemoryDirectory;
 import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.cli.Logs;
@@ -17,6 +18,7 @@ import io.stowage.tools.cli.Running;
 import io.stowage.tools.cli.Terminal;
 import io.stowage.tools.settings.ServerSettings;
 import io.stowage.tools.settings.StartupLock;
+import io.stowage.tools.settings.TrialOption;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,9 @@ public final class Serve implements Runnable {
 
     @Mixin
     private ServerOptions options = new ServerOptions();
+
+    @Mixin
+    private TrialOption trial = new TrialOption();
 
     @Option(
             names = "--afresh",
@@ -78,10 +83,11 @@ public final class Serve implements Runnable {
         if (configurationDirectory != null) {
             ConfigurationLinks.create(configurationDirectory, options.directory());
         }
-        final Settings settings = options.settings();
+        final Settings settings = trial.over(options.settings());
         final Path directory = options.directory().create();
         final StartRecord record =
                 new StartRecord(configurationDirectory, directory, settings.string(Key.SERVER_CLUSTER_ID));
+        MemoryDirectory.refuseIfNew(directory, settings.isTrue(Key.TRIAL_ENABLED));
         if (!settings.string(Key.TLS_ENDPOINT).isBlank()) {
             TlsCiphers.installInBackground();
         }

@@ -21,6 +21,7 @@ import io.stowage.tools.serve.ServerAccess;
 import io.stowage.tools.serve.ServerOptions;
 import io.stowage.tools.settings.ServerSettings;
 import io.stowage.tools.settings.StartupLock;
+import io.stowage.tools.settings.TrialOption;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,7 @@ public final class Up implements Runnable {
     @Override
     public void run() {
         final Terminal terminal = Invocation.of(spec).terminal();
-        final Settings settings = serverOptions.settings();
+        final Settings settings = TrialOption.enabled(serverOptions.settings());
         final Path directory = serverOptions.directory().create();
         try (Running running = serverOptions.running();
                 StartupLock startup = StartupLock.acquire(directory);

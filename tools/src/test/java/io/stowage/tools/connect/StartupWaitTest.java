@@ -23,7 +23,7 @@ class StartupWaitTest {
     private Path scratch;
 
     @ParameterizedTest
-    @ValueSource(strings = {"status", "health", "plan", "config show", "agent"})
+    @ValueSource(strings = {"status", "health", "plan", "config show", "agent --trial"})
     void shouldWaitUntilTheTimeoutOnlyWhileTheServerIsStarting(final String command) {
         final String[] arguments = Stream.concat(
                         Stream.of(command.split(" ")),

@@ -23,6 +23,8 @@ import io.stowage.codecs.DisksReplyDecoder;
  * @param kelvin the disk's temperature.
  * @param linkMegabits the current speed of the node's network link, in Mb/s.
  * @param linkBestMegabits the highest speed that this link has had, in Mb/s.
+ * @param fileSystem a number that is equal for the chunks on one file system; 0 if no other chunk is known to be on it.
+ * @param withheldBytes the offered capacity that does not count, because other chunks offer the same space.
  */
 public record DiskRow(
         int chunk,
@@ -38,7 +40,9 @@ public record DiskRow(
         long mediaErrors,
         int kelvin,
         long linkMegabits,
-        long linkBestMegabits) {
+        long linkBestMegabits,
+        long fileSystem,
+        long withheldBytes) {
     /**
      * Returns the two highest NVMe critical warning bits: 64 indeterminate personality state, 128 reserved.
      *
@@ -66,6 +70,10 @@ public record DiskRow(
                 row.diskMediaErrors(),
                 row.diskKelvin(),
                 row.linkMegabits(),
-                row.linkBestMegabits());
+                row.linkBestMegabits(),
+                row.fileSystem() == DisksReplyDecoder.RowsDecoder.fileSystemNullValue() ? 0 : row.fileSystem(),
+                row.withheldBytes() == DisksReplyDecoder.RowsDecoder.withheldBytesNullValue()
+                        ? 0
+                        : row.withheldBytes());
     }
 }

@@ -14,6 +14,7 @@ import io.stowage.codecs.FindPeersEncoder;
 import io.stowage.codecs.FindPeersReplyDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Selection;
+import io.stowage.codecs.StatusReplyDecoder;
 import io.stowage.codecs.TopologyQueryEncoder;
 import io.stowage.codecs.TopologyReplyDecoder;
 import java.util.List;
@@ -124,6 +125,12 @@ public final class FleetQueries {
                     new DisksReplyDecoder());
             return new Page<>(reply.next(), reply.rows());
         });
+    }
+
+    /** {@return how many responsive chunks name their disk but report no SMART data} */
+    public long chunksWithoutSmart() {
+        final long count = sender.queryStatus().withoutSmart();
+        return count == StatusReplyDecoder.withoutSmartNullValue() ? 0 : count;
     }
 
     /**

@@ -13,6 +13,7 @@ import io.stowage.codecs.DiskFault;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Safeguard;
+import io.stowage.codecs.wire.MountedFileSystem;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,9 @@ public interface ChunkProtocol {
      * has segments or reservations. Call it before the first registration.
      */
     void emptyDisk();
+
+    /** Sets the file system of the chunk's directory, which keepalives report unless their measurement states another. */
+    void fileSystem(MountedFileSystem found);
 
     /**
      * Like {@link #emptyDisk}, for a disk that only looks empty. From feature level 9 on, it is refused while it may be

@@ -7,6 +7,7 @@ import io.stowage.client.blocking.StopLock;
 import io.stowage.client.blocking.internal.BalanceRow;
 import io.stowage.client.blocking.internal.CapacityQueries;
 import io.stowage.client.blocking.internal.ClusterQueries;
+import io.stowage.client.blocking.internal.FleetQueries;
 import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.client.blocking.internal.RulesStatus;
 import io.stowage.client.blocking.internal.SurvivalSpaceRow;
@@ -89,6 +90,8 @@ public final class StatusPage {
                         .toList());
         json.put("tiers", TierJson.of(observation.tiers()));
         json.put("maintenance", maintained);
+        final long withoutSmart = new FleetQueries(operator).chunksWithoutSmart();
+        json.put("withoutSmart", withoutSmart);
         json.put("memberEncryption", isEncrypted(observation));
         json.put("capacityFill", fill(observation, Tier.CAPACITY).json());
         json.put("performanceFill", fill(observation, Tier.PERFORMANCE).json());
@@ -102,7 +105,14 @@ public final class StatusPage {
                         .toList());
         final String level = isPast ? "level " + features.level() : featureLevelText(features, diagnosis);
         return Page.of(
-                json, text(observation, stranded(observation.fleet().nodes(), usable), level, diagnosis, maintained));
+                json,
+                text(
+                        observation,
+                        stranded(observation.fleet().nodes(), usable),
+                        level,
+                        diagnosis,
+                        maintained,
+                        withoutSmart));
     }
 
     private static Json.Fields survivalSpace(final SurvivalSpaceRow row, final Fleet fleet) {
@@ -154,7 +164,8 @@ public final class StatusPage {
             final List<String> stranded,
             final String featureLevel,
             final Diagnosis diagnosis,
-            final int maintained) {
+            final int maintained,
+            final long withoutSmart) {
         final ClusterStatus s = observation.status();
         final ServerDisk fullDisk = ServerDisk.full(observation).orElse(null);
         final boolean isRefusing = fullDisk != null && fullDisk.refusesCommands();
@@ -163,6 +174,11 @@ public final class StatusPage {
         lines.add("cluster   " + s.clusterId());
         addHealth(lines, diagnosis);
         lines.add("chunks    " + chunks(s, observation.fleet().count(Health.WARNING), maintained));
+        if (withoutSmart > 0) {
+            lines.add(
+                    "disks     no SMART data from " + Text.count(withoutSmart, "chunk")
+                            + ", so no failure is predicted there; on physical disks, the agent needs the privileges in docs/reference/probes.md");
+        }
         lines.add(
                 "topology  " + Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
                         + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")

@@ -17,6 +17,7 @@ import io.stowage.server.cluster.members.MemberMoves;
 import io.stowage.server.cluster.session.ClusterReplies;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
+import io.stowage.server.host.MemoryDirectory;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +52,10 @@ final class MemberCoordinator {
         this.hashes = new StateHashes(ctx, host.hashPublisher(), engine, limits, replies);
         this.credentials =
                 new CredentialReports(ctx, host.authenticationMonitor(), host.hashPublisher(), engine, replies);
+        final MemoryDirectory memory = new MemoryDirectory(ctx);
         engine.troublesOfHost(faults -> {
             credentials.addTo(faults);
+            memory.addFault(faults);
             host.status().storage.damagedMembers.get().forEach(id -> faults.add(TroubleKind.STORAGE_DAMAGED, id));
             host.names().neededMtus.forEach((id, mtu) -> faults.add(TroubleKind.LARGE_PACKETS_LOST, id).expected = mtu);
             final int elections = host.status().recentElections();
