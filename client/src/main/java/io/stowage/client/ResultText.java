@@ -105,7 +105,9 @@ public final class ResultText {
             case WRONG_CLUSTER -> "the command names another cluster and nothing was changed; check the cluster UUID";
             case NOT_READY -> "not every extent manager has reported yet; send a space report and try again";
             case NOT_LEADER -> "another member is the leader; the client reconnects automatically, try again";
-            case NOT_AUTHORISED -> "this role is not permitted to send the command; use a session with a role that is";
+            case NOT_AUTHORISED ->
+                "this role is not permitted to send the command, or the server accepts remote clients only over TLS;"
+                        + " use a session with a role that is, or a tls: channel";
             case MALFORMED -> "the command is malformed; correct it before you retry";
             case UNKNOWN_CHUNK -> "no such chunk; list the chunks, or register it first";
             case UNKNOWN_NODE -> "no such node; list the nodes, or register it first";

@@ -93,7 +93,9 @@ class SecondUserIT {
     }
 
     private static void assertRefused(final Program program, final Class<?> main, final String... args) {
-        try (ServerProcess client = ServerProcess.start(NOBODY, List.of(), program, main.getName(), args)) {
+        // That user cannot write a class archive, and the attempt would change the exit status.
+        final List<String> options = List.of("-XX:-AutoCreateSharedArchive");
+        try (ServerProcess client = ServerProcess.start(NOBODY, options, program, main.getName(), args)) {
             assertThat(client.awaitExit()).isOne();
             assertThat(client.output()).anyMatch(line -> line.contains("the server refused the session"));
         }
