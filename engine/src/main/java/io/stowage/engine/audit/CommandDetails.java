@@ -116,6 +116,8 @@ final class CommandDetails {
                 final var command = (SetConfigDecoder) decoder;
                 constant("key", asKnownToAllMembers(command.key()));
                 out.field("value").number(command.value());
+                flagOfLevel9("reset", command.reset());
+                flagOfLevel9("untilEnoughNodes", command.untilEnoughNodes());
             }
             case RegisterNodeDecoder.TEMPLATE_ID -> {
                 final var command = (RegisterNodeDecoder) decoder;
@@ -143,7 +145,7 @@ final class CommandDetails {
                 node(command.node());
                 constant("on", command.on());
                 out.field("until").number(command.until());
-                waiver("force", command.force());
+                flagOfLevel9("force", command.force());
             }
             case RegisterChunkDecoder.TEMPLATE_ID -> {
                 final var command = (RegisterChunkDecoder) decoder;
@@ -275,7 +277,7 @@ final class CommandDetails {
     private void checkStop(final CheckStopDecoder command) {
         constant("mode", command.mode());
         override(command.ignoreUnexplained());
-        waiver("allowBlockedWrites", command.allowBlockedWrites());
+        flagOfLevel9("allowBlockedWrites", command.allowBlockedWrites());
         name("holder", command, CheckStopDecoder.holderEncodingOffset());
         out.field("owner")
                 .number(command.owner())
@@ -340,7 +342,7 @@ final class CommandDetails {
     }
 
     /** Members of version 0.8 do not know these fields, and all members must record the same text. */
-    private void waiver(final String name, final BooleanType value) {
+    private void flagOfLevel9(final String name, final BooleanType value) {
         if (value == BooleanType.TRUE && tables.cluster.level() >= FeatureLevel.V0_9) {
             constant(name, value);
         }
