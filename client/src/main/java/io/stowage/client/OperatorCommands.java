@@ -602,6 +602,17 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
+     * Sets {@code MIN_SPREAD = CHUNK} until every pool has three working nodes, or as many as its widest extents have
+     * segments. Below feature level 9, the setting stays.
+     *
+     * @return the correlation id, or a negative {@link OfferCode}.
+     */
+    public long shareNodesUntilEnoughJoin() {
+        return send(
+                begin(new SetConfigEncoder()).value(0).key(ConfigKey.MIN_SPREAD).untilEnoughNodes(BooleanType.TRUE));
+    }
+
+    /**
      * Returns a cluster-wide setting to its default. It then counts as not set, so an upgrade can change it.
      *
      * @param key the setting.

@@ -270,7 +270,7 @@
       <validValue name="BLOCKS_DAMAGED" sinceVersion="9" description="Within the last day, an extent manager has found damaged blocks; found: in how many replicas, expected: the chunk with the most">46</validValue>
       <validValue name="SAFEGUARD_MISSING" sinceVersion="9" description="A registered extent manager or chunk lacks the safeguard that the reason names. Found: how many extent managers, or how many chunks, lack one; only the first few are listed">47</validValue>
       <validValue name="DISK_MAYBE_EMPTY" sinceVersion="9" description="A possibly empty disk is refused at this chunk's address. Expected and found: as for the reason of that name">48</validValue>
-      <validValue name="LOCATION_UNKNOWN" sinceVersion="9" description="A node's zone or rack is not known, and could be one of several. Subject: the node; found: how many such nodes there are; text: its name">110</validValue>
+      <validValue name="LOCATION_UNKNOWN" sinceVersion="9" description="A node's zone or rack is not known, and could be one of several. Subject: the node; found: how many such nodes there are">110</validValue>
       <validValue name="LOCATION_DIFFERS" sinceVersion="9" description="A node's daemon reported another location than the node has. Subject: the node; found: how many such nodes there are; text: the reported location, or empty for none">111</validValue>
       <validValue name="STORAGE_DAMAGED" sinceVersion="6" description="A member has found damage in its log, snapshots or their indexes. Subject: the member id">80</validValue>
     </enum>

@@ -34,6 +34,7 @@ class PackagesTest {
             Map.entry("MemberListTable", List.of("cluster")),
             Map.entry("DomainTable", List.of("topology")),
             Map.entry("NodeTable", List.of("topology", "chunk")),
+            Map.entry("ReportedLocationTable", List.of("topology")),
             Map.entry("PoolTable", List.of("topology", "chunk", "space", "legacy", "balance")),
             Map.entry("ChunkTable", List.of("chunk", "space", "cluster")),
             Map.entry(
@@ -60,7 +61,7 @@ class PackagesTest {
             Map.entry("NodeCopyTable", List.of("slots", "topology")),
             Map.entry("ExtentWidthTable", List.of("space")),
             Map.entry("LayoutTable", List.of("space", "topology")),
-            Map.entry("SteeringTable", List.of("balance", "chunk")),
+            Map.entry("SteeringTable", List.of("balance", "cluster", "chunk")),
             Map.entry("PlanTable", List.of("balance")),
             Map.entry("QuotaTable", List.of("slots")),
             Map.entry("DiskTable", List.of("chunk")),

@@ -49,7 +49,7 @@ class RenumberedNodeTest {
 
             runAgent(server, "store2", "127.0.0.12", "c", "b", "a");
 
-            assertThat(nodes(server)).containsExactly("2 store2 127.0.0.12 rack-1 3");
+            assertThat(nodes(server)).containsExactly("2 store2 127.0.0.12 default 3");
             assertThat(List.of(disk("a").chunk(), disk("b").chunk(), disk("c").chunk()))
                     .containsExactly(1, 2, 3);
         }

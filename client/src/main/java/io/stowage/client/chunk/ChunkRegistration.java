@@ -5,8 +5,8 @@ package io.stowage.client.chunk;
  *
  * @param nodeName the node's host name, for display.
  * @param ip the node's IP address on the data network, which identifies the node.
- * @param zone the name of the node's zone.
- * @param rack the name of its rack within the zone.
+ * @param zone the name of the node's zone; empty if not known.
+ * @param rack the name of its rack within the zone; empty if not known.
  * @param brick the name of its chassis within the rack; empty for none.
  * @param port the chunk's port, which identifies the chunk together with {@code ip}.
  * @param pool the name of the storage pool; empty for the default pool.
@@ -24,14 +24,14 @@ public record ChunkRegistration(
         long rawCapacityBytes,
         long capabilities) {
     /**
-     * {@return the registration of a chunk in the default pool, zone and rack}
+     * {@return the registration of a chunk in the default pool, whose node's location is not known}
      *
      * @param nodeName the node's host name.
      * @param ip the node's IP address on the data network.
      * @param port the chunk's port.
      */
     public static ChunkRegistration of(final String nodeName, final String ip, final int port) {
-        return new ChunkRegistration(nodeName, ip, "default", "default", "", port, "", 0, 0);
+        return new ChunkRegistration(nodeName, ip, "", "", "", port, "", 0, 0);
     }
 
     /**

@@ -250,7 +250,7 @@ final class CommandDetails {
         listed.clear();
         while (chunks.hasNext() && !out.isFull()) {
             final int node = nodeOf(chunks.next().chunk());
-            final int row = ofRacks && node != RowTable.NONE ? tables.nodes.rack(node) : node;
+            final int row = ofRacks && node != RowTable.NONE ? tables.nodes.statedRack(node) : node;
             if (row != RowTable.NONE && !listed.get(row)) {
                 listed.set(row);
                 if (ofRacks) {
@@ -358,7 +358,7 @@ final class CommandDetails {
         final int node = nodeOf(id);
         if (node != RowTable.NONE) {
             nodeName(node);
-            domainName("rack", tables.nodes.rack(node));
+            domainName("rack", tables.nodes.statedRack(node));
         }
     }
 

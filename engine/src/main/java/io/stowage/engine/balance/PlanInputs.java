@@ -8,6 +8,7 @@ import io.stowage.engine.state.ChunkLoads;
 import io.stowage.engine.state.ChunkSpaceTable;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.DiskTable;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.PlanTable;
 import io.stowage.engine.state.PlanTable.OfChunk;
 import io.stowage.engine.state.SpaceRowTable;
@@ -36,6 +37,7 @@ final class PlanInputs {
     private static final BalanceRole[] ROLES = BalanceRole.values();
 
     private final ChunkTable chunks;
+    private final NodeTable nodes;
     private final ChunkSpaceTable space;
     private final DiskTable disks;
     private final PlanTable plan;
@@ -55,6 +57,7 @@ final class PlanInputs {
 
     PlanInputs(final Tables tables, final CandidateIndex index) {
         chunks = tables.chunks;
+        nodes = tables.nodes;
         space = tables.chunkSpace;
         disks = tables.disks;
         plan = tables.plan;
@@ -109,6 +112,11 @@ final class PlanInputs {
         hasUnconfirmedMoves |= leaving != 0;
     }
 
+    /** No move goes to an unlocated node, so a target could not be reached. A failing disk is still emptied. */
+    private boolean awaitsLocation(final int chunk) {
+        return nodes.isUnlocated(chunks.node(chunk)) && !disks.isDegraded(chunk);
+    }
+
     private BalanceRole roleOf(final int chunk, final IntPredicate leaves) {
         if (chunks.health(chunk) == Health.LOST.value()) {
             return BalanceRole.LOST;
@@ -116,7 +124,7 @@ final class PlanInputs {
         if (leaves.test(chunk)) {
             return BalanceRole.LEAVES;
         }
-        if (plan.get(chunk, OfChunk.IS_LEFT_OUT) != 0 || space.capacity(chunk, tier) == 0) {
+        if (plan.get(chunk, OfChunk.IS_LEFT_OUT) != 0 || space.capacity(chunk, tier) == 0 || awaitsLocation(chunk)) {
             return BalanceRole.LEFT_OUT;
         }
         return disks.isDegraded(chunk) ? BalanceRole.AILING : BalanceRole.SHARES;

@@ -20,7 +20,8 @@ import io.stowage.engine.table.TableMemory;
  * </pre>
  *
  * The data that every decision reads is kept small so that it stays in cache; node bounds, which only crowded
- * placements need, are stored separately. A node without a brick counts as its own brick. The order depends only on the
+ * placements need, are stored separately. A node without a brick counts as its own brick. Unlocated nodes
+ * come last in their rack, and racks whose zone is assumed last in that zone, so that both form few ranges. The order depends only on the
  * table rows, so it is the same after a restart. After a topology change it is rebuilt on demand with counting sorts,
  * in linear time.
  */
@@ -36,6 +37,9 @@ public final class TopologyOrder {
 
     /** A zone. */
     public static final int ZONE = 3;
+
+    /** A pool has about two ranges of unlocated chunks for each zone. Any beyond this number are not listed. */
+    public static final int MAX_UNLOCATED_RANGES = 256;
 
     private static final int LEVELS = ZONE + 1;
     private static final int CHUNK = 0;
@@ -68,10 +72,15 @@ public final class TopologyOrder {
     private final int[] sorted;
     private final int[] counts;
     private final Key byBrick;
+    private final Key byUnlocated;
     private final Key byRack;
+    private final Key byAssumedZone;
     private final Key byZone;
     private final Key byNodeRank;
     private final Key byPool;
+    private final int[] unlocatedStarts = new int[MAX_UNLOCATED_RANGES];
+    private final int[] unlocatedEnds = new int[MAX_UNLOCATED_RANGES];
+    private int unlocatedRanges;
     private int count;
 
     /** Allocates an empty order for up to {@code pools} pools. */
@@ -100,7 +109,9 @@ public final class TopologyOrder {
         sorted = new int[most];
         counts = new int[Math.max(Math.max(domains.capacity(), nodes.capacity()), pools) + 2];
         byBrick = node -> nodes.brick(node) + 1;
+        byUnlocated = node -> nodes.isUnlocated(node) ? 1 : 0;
         byRack = nodes::rack;
+        byAssumedZone = node -> domains.parent(nodes.rack(node)) == nodes.zone(node) ? 0 : 1;
         byZone = nodes::zone;
         byNodeRank = chunk -> rankOfNode[chunks.node(chunk)];
         byPool = chunks::pool;
@@ -136,6 +147,42 @@ public final class TopologyOrder {
         for (int level = ZONE; level >= BRICK; level--) {
             markIntervals(level);
         }
+        markUnlocated();
+    }
+
+    private void markUnlocated() {
+        unlocatedRanges = 0;
+        for (int position = 0; position < count && nodes.hasAssumptions(); position++) {
+            if (!isUnlocated(position)) {
+                continue;
+            }
+            if (unlocatedRanges > 0 && unlocatedEnds[unlocatedRanges - 1] == position) {
+                unlocatedEnds[unlocatedRanges - 1]++;
+            } else if (unlocatedRanges < MAX_UNLOCATED_RANGES) {
+                unlocatedStarts[unlocatedRanges] = position;
+                unlocatedEnds[unlocatedRanges++] = position + 1;
+            }
+        }
+    }
+
+    /** Returns whether the chunk at a position is on a node that could stand in another zone or rack. */
+    public boolean isUnlocated(final int position) {
+        return nodes.isUnlocated(nodeAt(position));
+    }
+
+    /** Returns the number of ranges of unlocated chunks, in all pools. */
+    public int unlocatedRanges() {
+        return unlocatedRanges;
+    }
+
+    /** Returns the first position of a range of unlocated chunks. */
+    public int unlocatedStart(final int range) {
+        return unlocatedStarts[range];
+    }
+
+    /** Returns the exclusive end position of a range of unlocated chunks. */
+    public int unlocatedEnd(final int range) {
+        return unlocatedEnds[range];
     }
 
     private void orderByRow() {
@@ -166,7 +213,9 @@ public final class TopologyOrder {
             }
         }
         sort(used, domains.highWater() + 1, byBrick);
+        sort(used, 2, byUnlocated);
         sort(used, domains.highWater(), byRack);
+        sort(used, 2, byAssumedZone);
         sort(used, domains.highWater(), byZone);
         for (int rank = 0; rank < used; rank++) {
             rankOfNode[rows[rank]] = rank;
@@ -239,20 +288,7 @@ public final class TopologyOrder {
     }
 
     private boolean isSame(final int level, final int chunk, final int other) {
-        return chunks.pool(chunk) == chunks.pool(other)
-                && domainOf(level, chunks.node(chunk)) == domainOf(level, chunks.node(other));
-    }
-
-    /**
-     * Returns the row of a node's domain at a level. For a node without a brick, the brick is a unique negative number.
-     */
-    private int domainOf(final int level, final int node) {
-        return switch (level) {
-            case NODE -> node;
-            case BRICK -> nodes.brick(node) == RowTable.NONE ? -2 - node : nodes.brick(node);
-            case RACK -> nodes.rack(node);
-            default -> nodes.zone(node);
-        };
+        return chunks.pool(chunk) == chunks.pool(other) && compare(chunks.node(chunk), chunks.node(other), level) == 0;
     }
 
     /** Returns the number of chunks in the order. */
@@ -401,7 +437,13 @@ public final class TopologyOrder {
     private int compare(final int node, final int other, final int level) {
         int order = Integer.compare(nodes.zone(node), nodes.zone(other));
         if (order == 0 && level <= RACK) {
+            order = Integer.compare(byAssumedZone.of(node), byAssumedZone.of(other));
+        }
+        if (order == 0 && level <= RACK) {
             order = Integer.compare(nodes.rack(node), nodes.rack(other));
+        }
+        if (order == 0 && level <= BRICK) {
+            order = Integer.compare(byUnlocated.of(node), byUnlocated.of(other));
         }
         if (order == 0 && level <= BRICK) {
             order = Integer.compare(nodes.brick(node), nodes.brick(other));

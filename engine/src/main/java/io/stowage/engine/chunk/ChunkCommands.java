@@ -253,6 +253,7 @@ public final class ChunkCommands {
             pools.addChunks(pool, 1);
             chunks.pool(chunk, pool);
             limits.poolChanged(chunk);
+            topology.reassume(command);
             safety.outdateAll();
             candidates.invalidate();
             replies.send(command, ResultCode.OK);

@@ -22,6 +22,7 @@ import io.stowage.engine.state.PoolConfigTable;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
+import io.stowage.engine.state.SteeringTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.UnknownLevelException;
 import io.stowage.engine.table.RowTable;
@@ -35,6 +36,7 @@ public final class ClusterCommands {
     private final SafetyVersion safety;
     private final SpaceLimits limits;
     private final CandidateIndex candidates;
+    private final EnoughNodes enoughNodes;
     private final Replies replies;
     private final ClusterStartDecoder clusterStart = new ClusterStartDecoder();
     private final SetLicenceDecoder setLicence = new SetLicenceDecoder();
@@ -52,6 +54,7 @@ public final class ClusterCommands {
         safety = tables.safety;
         limits = tables.limits;
         this.candidates = candidates;
+        enoughNodes = new EnoughNodes(tables);
         this.replies = replies;
     }
 
@@ -138,8 +141,23 @@ public final class ClusterCommands {
             } else {
                 config.set(setting, value);
             }
+            if (setting == Setting.MIN_SPREAD && cluster.level() >= FeatureLevel.V0_9) {
+                tables.steering.set(
+                        SteeringTable.Field.IS_SPREAD_PROVISIONAL,
+                        value == 0 && setConfig.untilEnoughNodes() == BooleanType.TRUE);
+            }
             follow(setting, isChanged);
             replies.send(command, ResultCode.OK);
+        }
+    }
+
+    /** Resets a {@code MIN_SPREAD} that was lowered only until enough nodes have joined, if they have. */
+    public void endProvisionalSpread() {
+        if (tables.steering.is(SteeringTable.Field.IS_SPREAD_PROVISIONAL) && enoughNodes.exist()) {
+            tables.steering.set(SteeringTable.Field.IS_SPREAD_PROVISIONAL, false);
+            safety.allowSharedNodes();
+            config.reset(Setting.MIN_SPREAD);
+            follow(Setting.MIN_SPREAD, true);
         }
     }
 

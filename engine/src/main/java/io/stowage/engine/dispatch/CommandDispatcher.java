@@ -373,6 +373,7 @@ public final class CommandDispatcher {
                 if (tables.cluster.level() >= FeatureLevel.V0_8) {
                     traffic.onTick(command);
                 }
+                clusterCommands.endProvisionalSpread();
             }
             case SessionClosedDecoder.TEMPLATE_ID -> {
                 sessionClosed.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
@@ -399,6 +400,9 @@ public final class CommandDispatcher {
     private void raiseLevel(final CommandContext command) {
         final int before = tables.cluster.level();
         clusterCommands.raiseLevel(command);
+        if (before < FeatureLevel.V0_9 && tables.cluster.level() >= FeatureLevel.V0_9) {
+            topology.reassume(command);
+        }
         if (before < FeatureLevel.V0_3 && tables.cluster.level() >= FeatureLevel.V0_3) {
             widths.begin(tables.chunks, tables.spaceRows, tables.reservations);
             candidates.invalidate();

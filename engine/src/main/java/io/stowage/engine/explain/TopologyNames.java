@@ -47,9 +47,9 @@ final class TopologyNames {
                 nodes.id(node),
                 nodeName,
                 IpAddresses.format(nodes.ipHigh(node), nodes.ipLow(node)),
-                domain(nodes.zone(node)),
-                domain(nodes.rack(node)),
-                nodes.brick(node) == RowTable.NONE ? "" : domain(nodes.brick(node)),
+                domain(nodes.statedZone(node)),
+                domain(nodes.statedRack(node)),
+                nodes.statedBrick(node) == RowTable.NONE ? "" : domain(nodes.statedBrick(node)),
                 space.capacity(chunk, tier),
                 space.allocated(chunk, tier),
                 disks.score(chunk));

@@ -123,6 +123,7 @@ final class EvacuationSpread {
             spread.excludeWorse(
                     region, level != regained && spread.hasMoreSiblings(chunk, source, level) ? chunk : source, level);
         }
+        region.excludeUnlocated(order);
     }
 
     /**

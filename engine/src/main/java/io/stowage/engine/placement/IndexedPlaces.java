@@ -23,6 +23,7 @@ final class IndexedPlaces {
     private final TopologyOrder order;
     private final Spread spread;
     private PlacementRequest request = new PlacementRequest();
+    private boolean needsLocation;
 
     IndexedPlaces(final Tables tables, final CandidateIndex index, final Spread spread) {
         config = tables.config;
@@ -33,8 +34,14 @@ final class IndexedPlaces {
     }
 
     /** Returns whether all remaining segments fit, with at most {@code limit} segments in a domain of the level. */
-    boolean suffice(final PlacementRequest newRequest, final int level, final DomainCounts counts, final int limit) {
+    boolean suffice(
+            final PlacementRequest newRequest,
+            final int level,
+            final DomainCounts counts,
+            final int limit,
+            final boolean onlyLocated) {
         request = newRequest;
+        needsLocation = onlyLocated;
         final int poolEnd = order.poolEnd(request.pool());
         int missing = request.width() - spread.count();
         int at = nextWithSpace(order.poolStart(request.pool()), poolEnd);
@@ -50,6 +57,10 @@ final class IndexedPlaces {
     private int places(final int first, final int end, final int wanted) {
         int found = 0;
         for (int at = first; at != RowTable.NONE && found < wanted; ) {
+            if (needsLocation && order.isUnlocated(at)) {
+                at = nextWithSpace(endOfUnlocated(at), end);
+                continue;
+            }
             final int chunk = order.chunk(at);
             final boolean isPlace = spread.isSeparate(chunk) && !request.isExcluded(chunk);
             found += isPlace ? 1 : 0;
@@ -57,6 +68,15 @@ final class IndexedPlaces {
             at = found == wanted ? RowTable.NONE : nextWithSpace(next, end);
         }
         return found;
+    }
+
+    private int endOfUnlocated(final int position) {
+        for (int range = 0; range < order.unlocatedRanges(); range++) {
+            if (position < order.unlocatedEnd(range)) {
+                return order.unlocatedEnd(range);
+            }
+        }
+        return position + 1;
     }
 
     /** Returns the first position in a range whose chunk is eligible and has space, or {@link RowTable#NONE}. */

@@ -333,6 +333,9 @@ public final class MoveChoice {
             allowed.confine(PlacementTrace.SCOPE_PREFERRED_ZONE);
         }
         spread.excludeWorse(whole, source);
+        if (!isUnlocated(source)) {
+            whole.excludeUnlocated(order);
+        }
     }
 
     private int searchAllowed() {
@@ -488,7 +491,13 @@ public final class MoveChoice {
     }
 
     private boolean keepsSpread(final int chunk) {
-        return !spread.hasMoreSiblings(chunk, source) && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
+        return !spread.hasMoreSiblings(chunk, source)
+                && (!isUnlocated(chunk) || isUnlocated(source))
+                && (!isZoneShort() || !isInZone(source) || isInZone(chunk));
+    }
+
+    private boolean isUnlocated(final int chunk) {
+        return nodes.isUnlocated(chunks.node(chunk));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.candidate.CandidateViews;
 import io.stowage.engine.candidate.FreeSpaceIndex;
 import io.stowage.engine.candidate.MaxTree;
+import io.stowage.engine.candidate.TopologyOrder;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.Limits;
 import io.stowage.engine.table.RowTable;
@@ -25,6 +26,7 @@ final class Region {
     private static final int MAX_INTERVALS = PlacementRequest.MAX_EXCLUDED
             + 4 * Limits.MAX_PLACED
             + 1
+            + TopologyOrder.MAX_UNLOCATED_RANGES
             + RegionChoice.MAX_DRAWS
             + 2 * CriticalDomains.MAX_DOMAINS
             + CriticalDomains.MAX_HOSTS;
@@ -143,6 +145,13 @@ final class Region {
             removeWithin(start, end);
         }
         excludeDisjoint(start, end);
+    }
+
+    /** Excludes the chunks on nodes that could stand in another zone or rack. */
+    void excludeUnlocated(final TopologyOrder order) {
+        for (int range = 0; range < order.unlocatedRanges(); range++) {
+            exclude(order.unlocatedStart(range), order.unlocatedEnd(range));
+        }
     }
 
     /** Excludes a range that must lie within the region and overlap no excluded range. */

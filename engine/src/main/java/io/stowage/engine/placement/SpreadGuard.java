@@ -8,6 +8,7 @@ import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.NodeTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.RowTable;
 
@@ -15,6 +16,9 @@ import io.stowage.engine.table.RowTable;
  * Keeps a segment out of a failure domain whose loss would then destroy the extent, as long as the extent's remaining
  * segments fit elsewhere. It guards the largest kind of domain for which they do, and comes before all preferences.
  * Unlike the survival rule ({@link DomainLimit}), it never refuses a request. It applies from feature level 9.
+ *
+ * <p>An unlocated node could stand in any zone or rack. At those levels it is closed too, and a segment that it already
+ * holds counts against every domain.
  *
  * <p>It searches for free space only once a domain holds as many segments as the extent can lose, which few placements
  * reach. {@code io.stowage.model.placement.SpreadGuardRules} is the reference model.
@@ -28,6 +32,7 @@ public final class SpreadGuard {
     private final ClusterTable cluster;
     private final ConfigTable config;
     private final ChunkTable chunks;
+    private final NodeTable nodes;
     private final TopologyOrder order;
     private final IndexedPlaces places;
 
@@ -44,11 +49,15 @@ public final class SpreadGuard {
 
     private int level = OPEN;
 
+    /** The segments that close a domain of the {@link #level}. */
+    private int limit;
+
     /** Creates the guard. The caller keeps the extent's segments in {@code spread}, the existing ones first. */
     SpreadGuard(final Tables tables, final CandidateIndex index, final Spread spread) {
         cluster = tables.cluster;
         config = tables.config;
         chunks = tables.chunks;
+        nodes = tables.nodes;
         order = index.order();
         this.spread = spread;
         places = new IndexedPlaces(tables, index, spread);
@@ -134,15 +143,32 @@ public final class SpreadGuard {
             if ((possibleLevels & 1 << at) == 0) {
                 continue;
             }
-            if (count(at).largest() < tolerance) {
+            limit = closesUnlocated(at) ? Math.max(1, tolerance - unlocatedSegments()) : tolerance;
+            if (count(at).largest() < limit && !closesUnlocated(at)) {
                 return;
             }
-            if ((reservedPosition != RowTable.NONE && counts[at].at(reservedPosition) < tolerance)
-                    || places.suffice(request, at, counts[at], tolerance)) {
+            if ((reservedPosition != RowTable.NONE && allows(reservedPosition, at))
+                    || places.suffice(request, at, counts[at], limit, closesUnlocated(at))) {
                 level = at;
                 return;
             }
         }
+    }
+
+    private boolean closesUnlocated(final int at) {
+        return at >= TopologyOrder.RACK && order.unlocatedRanges() > 0;
+    }
+
+    private int unlocatedSegments() {
+        int segments = 0;
+        for (int i = 0; i < spread.count(); i++) {
+            segments += isUnlocated(spread.chunk(i)) && !isLost(spread.chunk(i)) ? 1 : 0;
+        }
+        return segments;
+    }
+
+    private boolean isUnlocated(final int chunk) {
+        return nodes.isUnlocated(chunks.node(chunk));
     }
 
     private DomainCounts count(final int at) {
@@ -151,7 +177,8 @@ public final class SpreadGuard {
         }
         for (; countedSegments[at] < spread.count(); countedSegments[at]++) {
             final int chunk = spread.chunk(countedSegments[at]);
-            if (countedSegments[at] >= request.existingCount() || !isLost(chunk)) {
+            final boolean isIntact = countedSegments[at] >= request.existingCount() || !isLost(chunk);
+            if (isIntact && !(closesUnlocated(at) && isUnlocated(chunk))) {
                 counts[at].add(chunk);
             }
         }
@@ -164,13 +191,20 @@ public final class SpreadGuard {
 
     /** Returns whether the next segment may go to a position. */
     boolean allows(final int position) {
-        return level == OPEN || counts[level].at(position) < tolerance;
+        return level == OPEN || allows(position, level);
+    }
+
+    private boolean allows(final int position, final int at) {
+        return counts[at].at(position) < limit && !(closesUnlocated(at) && order.isUnlocated(position));
     }
 
     /** Removes the closed domains from a region. */
     void restrict(final Region region) {
         if (level != OPEN) {
-            counts[level].excludeFull(region, tolerance);
+            counts[level].excludeFull(region, limit);
+        }
+        if (closesUnlocated(level)) {
+            region.excludeUnlocated(order);
         }
     }
 

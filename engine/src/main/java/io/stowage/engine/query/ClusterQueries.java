@@ -9,12 +9,12 @@ import io.stowage.codecs.StateHashReplyEncoder;
 import io.stowage.codecs.StatusReplyEncoder;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.AssumedLocations;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ClusterTable.Count;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DiskTable;
-import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.ExtentManagerTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.NodeTable;
@@ -31,7 +31,7 @@ final class ClusterQueries {
     private final Replies replies;
     private final ClusterTable cluster;
     private final ConfigTable config;
-    private final DomainTable domains;
+    private final AssumedLocations locations;
     private final NodeTable nodes;
     private final PoolTable pools;
     private final ChunkTable chunks;
@@ -48,7 +48,7 @@ final class ClusterQueries {
     ClusterQueries(final Tables tables, final Replies replies) {
         cluster = tables.cluster;
         config = tables.config;
-        domains = tables.domains;
+        locations = tables.assumedLocations;
         nodes = tables.nodes;
         pools = tables.pools;
         chunks = tables.chunks;
@@ -87,8 +87,8 @@ final class ClusterQueries {
                 .removing(cluster.count(Count.REMOVING))
                 .ems(ems.count())
                 .pools(pools.count())
-                .zones(domains.countOf(DomainTable.ZONE))
-                .racks(domains.countOf(DomainTable.RACK))
+                .zones(locations.zones())
+                .racks(locations.racks())
                 .topologyStable(stable ? BooleanType.TRUE : BooleanType.FALSE)
                 .level(cluster.level())
                 .newestLevel(FeatureLevel.NEWEST)

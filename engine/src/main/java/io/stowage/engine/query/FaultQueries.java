@@ -46,6 +46,7 @@ final class FaultQueries {
     private final ChunkTable chunks;
     private final ExtentManagerTable ems;
     private final RestoreWait restoreWait;
+    private final LocationFaults locations;
     private final MissingSafeguards safeguards;
     private final TroublesReplyEncoder reply = new TroublesReplyEncoder();
     private final Troubles ofHost = new Troubles();
@@ -61,6 +62,7 @@ final class FaultQueries {
         ems = tables.ems;
         restoreWait = new RestoreWait(tables);
         safeguards = new MissingSafeguards(tables);
+        locations = new LocationFaults(tables);
         this.replies = replies;
     }
 
@@ -77,6 +79,7 @@ final class FaultQueries {
         addLimits();
         addIncompleteTables();
         addChunksInMemory();
+        locations.addTo(ofHost);
         if (cluster.restoredAtMs() != 0) {
             addRestore(ofHost, query.timestampMs());
         }

@@ -172,6 +172,10 @@ final class SpreadQueries {
                 .survivalRule(sums.rule())
                 .ruleUnmet(sums.ruleUnmet())
                 .ruleUnknown(sums.ruleUnknown())
+                .unlocatedNodes(
+                        sums.unlocatedNodes() == 0
+                                ? SpreadReplyEncoder.RowsEncoder.unlocatedNodesNullValue()
+                                : sums.unlocatedNodes())
                 .locality(stateOf(Count.LOCALITY_WAITING, Count.LOCALITY_REFUSED, rules.locality(pool, tier, nowMs)));
     }
 

@@ -108,13 +108,13 @@ final class TopologyQueries {
                         ? copyLimits.linkBytesPerSecond(node)
                         : NodesReplyEncoder.RowsEncoder.linkBytesPerSecondNullValue());
         nodes.copyName(node, buffer, offset + NodesReplyEncoder.RowsEncoder.nameEncodingOffset());
-        domains.copyName(nodes.zone(node), buffer, offset + NodesReplyEncoder.RowsEncoder.zoneEncodingOffset());
-        domains.copyName(nodes.rack(node), buffer, offset + NodesReplyEncoder.RowsEncoder.rackEncodingOffset());
+        domains.copyName(nodes.statedZone(node), buffer, offset + NodesReplyEncoder.RowsEncoder.zoneEncodingOffset());
+        domains.copyName(nodes.statedRack(node), buffer, offset + NodesReplyEncoder.RowsEncoder.rackEncodingOffset());
         final int brickOffset = offset + NodesReplyEncoder.RowsEncoder.brickEncodingOffset();
-        if (nodes.brick(node) == RowTable.NONE) {
+        if (nodes.statedBrick(node) == RowTable.NONE) {
             buffer.setMemory(brickOffset, NodesReplyEncoder.RowsEncoder.brickEncodingLength(), (byte) 0);
         } else {
-            domains.copyName(nodes.brick(node), buffer, brickOffset);
+            domains.copyName(nodes.statedBrick(node), buffer, brickOffset);
         }
     }
 

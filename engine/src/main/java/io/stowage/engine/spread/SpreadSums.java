@@ -1,12 +1,14 @@
 package io.stowage.engine.spread;
 
 import io.stowage.codecs.SurvivalRule;
+import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpreadTable;
 import io.stowage.engine.state.SpreadTable.Count;
 import io.stowage.engine.state.SpreadTable.Level;
 import io.stowage.engine.state.Tables;
+import io.stowage.engine.table.RowTable;
 import java.util.Arrays;
 
 /**
@@ -26,6 +28,7 @@ public final class SpreadSums {
     private static final Level[] LEVELS = Level.values();
     private static final Count[] COUNTS = Count.values();
 
+    private final Tables tables;
     private final ConfigTable config;
     private final SpreadTable spread;
     private final SpreadReports reports;
@@ -36,8 +39,10 @@ public final class SpreadSums {
     private int rule;
     private long ruleUnmet;
     private long ruleUnknown;
+    private int unlocatedNodes;
 
     public SpreadSums(final Tables tables) {
+        this.tables = tables;
         config = tables.config;
         spread = tables.spread;
         reports = new SpreadReports(tables);
@@ -66,6 +71,45 @@ public final class SpreadSums {
                 }
             }
         }
+        unlocatedNodes = tables.nodes.hasAssumptions() ? countUnlocatedNodes(pool, tier) : 0;
+        if (unlocatedNodes > 0) {
+            withdrawClaims(Level.RACK);
+            withdrawClaims(Level.ZONE);
+        }
+    }
+
+    private int countUnlocatedNodes(final int pool, final int tier) {
+        final ChunkTable chunks = tables.chunks;
+        int count = 0;
+        for (int node = 0; node < tables.nodes.highWater(); node++) {
+            int chunk = tables.nodes.isUnlocated(node) ? tables.nodes.firstChunk(node) : RowTable.NONE;
+            while (chunk != RowTable.NONE && (chunks.pool(chunk) != pool || !holdsData(chunk, tier))) {
+                chunk = chunks.nextOnNode(chunk);
+            }
+            count += chunk == RowTable.NONE ? 0 : 1;
+        }
+        return count;
+    }
+
+    private boolean holdsData(final int chunk, final int tier) {
+        return tables.chunks.segments(chunk, tier) > 0 || tables.chunkSpace.allocated(chunk, tier) > 0;
+    }
+
+    /** The reports assume a rack for each unlocated node, so no extent is known to survive a loss at this level. */
+    private void withdrawClaims(final Level level) {
+        final int none = level.ordinal() * SpreadTable.LOSSES;
+        for (int losses = 1; losses < SpreadTable.LOSSES; losses++) {
+            survival[none] += survival[none + losses];
+            survival[none + losses] = 0;
+        }
+        if (rule == level.ordinal()) {
+            ruleUnknown = Math.max(0, survival[none] - ruleUnmet);
+        }
+    }
+
+    /** {@return the number of nodes that hold some of the data, and could stand in another zone or rack} */
+    public int unlocatedNodes() {
+        return unlocatedNodes;
     }
 
     /**

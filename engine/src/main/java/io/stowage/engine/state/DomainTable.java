@@ -35,6 +35,7 @@ public final class DomainTable extends RowTable {
     private final LongIndex byName;
     private final LongIndex byId;
     private final int[] countByLevel = new int[BRICK + 1];
+    private final int[] unknownByLevel = new int[BRICK + 1];
 
     /** Allocates the table for up to {@code capacity} domains. */
     public DomainTable(final TableMemory memory, final int capacity) {
@@ -86,6 +87,11 @@ public final class DomainTable extends RowTable {
         return Names.equalTrimmed(buffer, offset(row) + NAME, name, nameOffset);
     }
 
+    /** Returns the row of the domain with this ID, or {@link #NONE}. */
+    public int findById(final int id) {
+        return byId.find(id);
+    }
+
     /** Returns the row of the domain with this ID and level, or {@link #NONE}. */
     public int findById(final int level, final int id) {
         final int row = byId.find(id);
@@ -101,7 +107,7 @@ public final class DomainTable extends RowTable {
         buffer.putBytes(offset + NAME, name, nameOffset, Names.LENGTH);
         byName.add(hash(level, parent, name, nameOffset), row);
         byId.add(id, row);
-        countByLevel[level]++;
+        count(row, 1);
         return row;
     }
 
@@ -114,7 +120,7 @@ public final class DomainTable extends RowTable {
             if (nodes == 0) {
                 byName.remove(hash(level(domain), parent, buffer, offset(domain) + NAME), domain);
                 byId.remove(id(domain), domain);
-                countByLevel[level(domain)]--;
+                count(domain, -1);
                 freeRow(domain);
             }
             domain = parent;
@@ -126,11 +132,12 @@ public final class DomainTable extends RowTable {
         byName.clear();
         byId.clear();
         java.util.Arrays.fill(countByLevel, 0);
+        java.util.Arrays.fill(unknownByLevel, 0);
         for (int row = 0; row < highWater(); row++) {
             if (isUsed(row)) {
                 byName.add(hash(level(row), parent(row), buffer, offset(row) + NAME), row);
                 byId.add(id(row), row);
-                countByLevel[level(row)]++;
+                count(row, 1);
             }
         }
     }
@@ -162,6 +169,30 @@ public final class DomainTable extends RowTable {
     /** Returns the number of zones, racks or bricks, as selected by {@code level}. */
     public int countOf(final int level) {
         return countByLevel[level];
+    }
+
+    /** Returns how many zones or racks stand for an unknown one. */
+    public int unknownOf(final int level) {
+        return unknownByLevel[level];
+    }
+
+    private void count(final int row, final int delta) {
+        countByLevel[level(row)] += delta;
+        unknownByLevel[level(row)] += isUnknown(row) ? delta : 0;
+    }
+
+    /** Returns whether the domain holds the nodes whose zone or rack is not known. */
+    public boolean isUnknown(final int row) {
+        return level(row) != BRICK && hasName(row, DefaultNames.UNKNOWN);
+    }
+
+    public boolean hasName(final int row, final DefaultNames name) {
+        return name.isAt(buffer, offset(row) + NAME);
+    }
+
+    /** Returns whether the domain's name is of the same series as the default rack of old agents, such as rack-2. */
+    public boolean isNamedLikeOldRack(final int row) {
+        return DefaultNames.OLD_RACK.hasStemAt(buffer, offset(row) + NAME);
     }
 
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {

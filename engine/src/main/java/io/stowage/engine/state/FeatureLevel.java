@@ -159,6 +159,8 @@ public final class FeatureLevel {
      *   <li>A disk that is only possibly empty does not displace a chunk with segments.
      *   <li>A segment avoids a failure domain whose loss would destroy its extent, also above the high-water mark.
      *   <li>After a restore, reservations wait for every space report, unless {@code RESTORE_WAIT_MS} is set.
+     *   <li>An unknown zone or rack is no failure domain, and never replaces a known one. A daemon can correct its own.
+     *   <li>{@code MIN_SPREAD = CHUNK} can be set to end when enough nodes have joined.
      * </ul>
      */
     public static final int V0_9 = 9;

@@ -13,10 +13,12 @@ import org.agrona.MutableDirectBuffer;
  * <pre>
  *   0 ID               4 zone row + 1            8 rack row + 1          12 brick row + 1, or 0
  *  16 IP address, high half                     24 IP address, low half
- *  32 chunk count     36 unresponsive chunks    40 1 if in maintenance   44 1 if the location was set explicitly
+ *  32 chunk count     36 unresponsive chunks    40 1 if in maintenance   44 who located it
  *  48 end of maintenance, ms                    56 first chunk row + 1   60 hash of the former name, or 0
  *  64 name, 64 bytes
  * </pre>
+ *
+ * A row has the node's <i>stated</i> location. Decisions use another if part of it is unknown ({@link AssumedLocations}).
  */
 public final class NodeTable extends RowTable {
     private static final int ID = 0;
@@ -35,6 +37,17 @@ public final class NodeTable extends RowTable {
     private static final int NAME = FORMER_NAME + Integer.BYTES;
     private static final int STRIDE = NAME + Names.LENGTH;
 
+    private static final LocatedBy[] LOCATED_BY = LocatedBy.values();
+
+    /** An assumption has the rows of a zone, a rack and a brick, at their levels, and then its state. */
+    private static final int ASSUMPTION_STATE = DomainTable.BRICK + 1;
+
+    private static final int ASSUMPTION_STRIDE = ASSUMPTION_STATE + 1;
+    private static final int CERTAIN = 1;
+    private static final int IN_DOUBT = 2;
+    private static final int[] NO_ASSUMPTIONS = {};
+
+    private int[] assumptions = NO_ASSUMPTIONS;
     private final LongIndex byId;
     private final LongIndex byIp;
 
@@ -159,18 +172,63 @@ public final class NodeTable extends RowTable {
         return buffer.getInt(offset(row) + ID);
     }
 
-    /** Returns the domain table row of the node's zone. */
+    /** Returns the domain table row of the zone in which the node counts. */
     public int zone(final int row) {
+        return assumptionState(row) == 0 ? statedZone(row) : assumptions[row * ASSUMPTION_STRIDE + DomainTable.ZONE];
+    }
+
+    /** Returns the domain table row of the rack in which the node counts. */
+    public int rack(final int row) {
+        return assumptionState(row) == 0 ? statedRack(row) : assumptions[row * ASSUMPTION_STRIDE + DomainTable.RACK];
+    }
+
+    /** Returns the domain table row of the brick in which the node counts, or {@link #NONE}. */
+    public int brick(final int row) {
+        return assumptionState(row) == 0 ? statedBrick(row) : assumptions[row * ASSUMPTION_STRIDE + DomainTable.BRICK];
+    }
+
+    /** Returns whether the node could stand in another zone or rack of its pool than the one in which it counts. */
+    public boolean isUnlocated(final int row) {
+        return assumptionState(row) == IN_DOUBT;
+    }
+
+    /** Returns whether any node may count elsewhere than in its stated location. */
+    public boolean hasAssumptions() {
+        return assumptions.length > 0;
+    }
+
+    private int assumptionState(final int row) {
+        return row * ASSUMPTION_STRIDE < assumptions.length
+                ? assumptions[row * ASSUMPTION_STRIDE + ASSUMPTION_STATE]
+                : 0;
+    }
+
+    void clearAssumptions() {
+        assumptions = NO_ASSUMPTIONS;
+    }
+
+    void assume(final int row, final int zone, final int rack, final int brick, final boolean isInDoubt) {
+        if (!hasAssumptions()) {
+            assumptions = new int[highWater() * ASSUMPTION_STRIDE];
+        }
+        assumptions[row * ASSUMPTION_STRIDE + DomainTable.ZONE] = zone;
+        assumptions[row * ASSUMPTION_STRIDE + DomainTable.RACK] = rack;
+        assumptions[row * ASSUMPTION_STRIDE + DomainTable.BRICK] = brick;
+        assumptions[row * ASSUMPTION_STRIDE + ASSUMPTION_STATE] = isInDoubt ? IN_DOUBT : CERTAIN;
+    }
+
+    /** Returns the domain table row of the zone that was given for the node, which may be the unknown one. */
+    public int statedZone(final int row) {
         return buffer.getInt(offset(row) + ZONE) - 1;
     }
 
-    /** Returns the domain table row of the node's rack. */
-    public int rack(final int row) {
+    /** Returns the domain table row of the rack that was given for the node, which may be an unknown one. */
+    public int statedRack(final int row) {
         return buffer.getInt(offset(row) + RACK) - 1;
     }
 
-    /** Returns the domain table row of the node's brick, or {@link #NONE}. */
-    public int brick(final int row) {
+    /** Returns the domain table row of the brick that was given for the node, or {@link #NONE}. */
+    public int statedBrick(final int row) {
         return buffer.getInt(offset(row) + BRICK) - 1;
     }
 
@@ -231,16 +289,12 @@ public final class NodeTable extends RowTable {
         buffer.putLong(offset(row) + MAINTENANCE_UNTIL, on ? untilMs : 0);
     }
 
-    /**
-     * Returns whether {@code RegisterNode} or {@code MoveNode} has set the node's location. A node created by a chunk's
-     * registration has only the default one.
-     */
-    public boolean isPlaced(final int row) {
-        return buffer.getInt(offset(row) + PLACED) != 0;
+    public LocatedBy locatedBy(final int row) {
+        return LOCATED_BY[buffer.getInt(offset(row) + PLACED)];
     }
 
-    public void placed(final int row) {
-        buffer.putInt(offset(row) + PLACED, 1);
+    public void locatedBy(final int row, final LocatedBy who) {
+        buffer.putInt(offset(row) + PLACED, who.ordinal());
     }
 
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {

@@ -8,9 +8,19 @@ import io.stowage.engine.table.TableMemory;
  * single row has 8 bytes per {@link Field}, and is created on first write.
  */
 public final class SteeringTable extends RowTable {
+    private static final int LENGTH_4 = (Field.ELEVATE_BOUND.ordinal() + 1) * Long.BYTES;
+
     /** Row length by feature level. The table was added at level 3. */
     private static final int[] ROW_LENGTHS = {
-        0, 0, Field.SAFETY_CHANGES.ordinal() * Long.BYTES, Field.values().length * Long.BYTES
+        0,
+        0,
+        Field.SAFETY_CHANGES.ordinal() * Long.BYTES,
+        LENGTH_4,
+        LENGTH_4,
+        LENGTH_4,
+        LENGTH_4,
+        LENGTH_4,
+        Field.values().length * Long.BYTES
     };
 
     /** The fields of the row. Times are milliseconds of log time without Stowage's own pauses. */
@@ -54,7 +64,9 @@ public final class SteeringTable extends RowTable {
          * summed over the pools that allow moves up. It caps the concurrent moves up. 0 means no cap, because no pool
          * has that tier.
          */
-        ELEVATE_BOUND
+        ELEVATE_BOUND,
+        /** From feature level 9 on: whether {@code MIN_SPREAD = CHUNK} ends when enough nodes have joined. */
+        IS_SPREAD_PROVISIONAL
     }
 
     public SteeringTable(final TableMemory memory) {

@@ -42,6 +42,8 @@ public final class Tables implements AutoCloseable {
     public final RevocationTable revocations;
     public final DomainTable domains;
     public final NodeTable nodes;
+    public final ReportedLocationTable reportedLocations;
+    public final AssumedLocations assumedLocations;
     public final PoolTable pools;
     public final ChunkTable chunks;
     public final ChunkSpaceTable chunkSpace;
@@ -96,6 +98,8 @@ public final class Tables implements AutoCloseable {
         nodes = new NodeTable(memory, limit.nodes());
         pools = new PoolTable(memory, limit.pools());
         chunks = new ChunkTable(memory, limit.chunks());
+        reportedLocations = new ReportedLocationTable(memory, limit.nodes());
+        assumedLocations = new AssumedLocations(cluster, domains, nodes, chunks);
         chunkSpace = new ChunkSpaceTable(memory, limit.chunks());
         ems = new ExtentManagerTable(memory, limit.extentManagers());
         rebuilds = new RebuildObservations(ems);
@@ -157,7 +161,8 @@ public final class Tables implements AutoCloseable {
                                 nodeCopies,
                                 poolConfig,
                                 layouts,
-                                fileSystems))
+                                fileSystems,
+                                reportedLocations))
                 .<RowTable>flatMap(List::stream)
                 .toList();
         all = Stream.concat(
@@ -242,6 +247,7 @@ public final class Tables implements AutoCloseable {
         other.fileSystems.trimTo(other.chunks.highWater());
         other.nodeHealth.trimTo(other.nodes.highWater());
         other.nodeCopies.trimTo(other.nodes.highWater());
+        other.reportedLocations.trimTo(other.nodes.highWater());
         other.poolConfig.trimTo(other.pools.highWater());
         other.layouts.trimTo(other.pools.highWater());
         other.stopNodes.trimTo(other.nodes.highWater());
@@ -292,6 +298,7 @@ public final class Tables implements AutoCloseable {
         pools.rebuildIndex();
         revocations.onLoaded();
         chunks.rebuildIndex();
+        assumedLocations.update();
         ems.rebuildIndex();
         spaceRows.rebuildIndex(ems, chunks);
         reservations.rebuildIndex(ems);

@@ -15,6 +15,7 @@ import io.stowage.codecs.StopMode;
 import io.stowage.engine.chunk.IsolationCommands;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.AssumedLocations;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.DomainTable;
 import io.stowage.engine.state.FeatureLevel;
@@ -50,6 +51,7 @@ public final class StopCommands {
     private final ClusterTable cluster;
     private final NodeTable nodes;
     private final DomainTable domains;
+    private final AssumedLocations assumed;
     private final StopCheckTable checks;
     private final StopNodeTable sets;
     private final SafetyVersion safety;
@@ -69,6 +71,7 @@ public final class StopCommands {
         cluster = tables.cluster;
         nodes = tables.nodes;
         domains = tables.domains;
+        assumed = tables.assumedLocations;
         checks = tables.stopChecks;
         sets = tables.stopNodes;
         safety = tables.safety;
@@ -149,10 +152,13 @@ public final class StopCommands {
      */
     private boolean readSet(final CommandContext command) {
         final int domain = (int) request.domain();
+        final int row = domain == 0 ? RowTable.NONE : domains.findById(domain);
         boolean isDomainKnown = domain == 0;
         for (int node = 0; node < nodes.highWater(); node++) {
             isNamed[node] = domain != 0 && nodes.isUsed(node) && isInDomain(node, domain);
             isDomainKnown |= isNamed[node];
+            // A node without a location may go down with the domain.
+            isNamed[node] |= row != RowTable.NONE && nodes.isUsed(node) && assumed.mayBeIn(node, row);
         }
         if (!isDomainKnown) {
             replies.send(command, ResultCode.CONFLICT, Reason.UNKNOWN_DOMAIN, 0, request.domain());
@@ -170,9 +176,9 @@ public final class StopCommands {
     }
 
     private boolean isInDomain(final int node, final int id) {
-        return domains.id(nodes.zone(node)) == id
-                || domains.id(nodes.rack(node)) == id
-                || (nodes.brick(node) != RowTable.NONE && domains.id(nodes.brick(node)) == id);
+        return domains.id(nodes.statedZone(node)) == id
+                || domains.id(nodes.statedRack(node)) == id
+                || (nodes.statedBrick(node) != RowTable.NONE && domains.id(nodes.statedBrick(node)) == id);
     }
 
     private void startOrRenew(final CommandContext command, final int check, final boolean holds) {

@@ -1,7 +1,7 @@
 package io.stowage.engine.topology;
 
+import io.stowage.engine.state.DefaultNames;
 import io.stowage.engine.state.Names;
-import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -19,9 +19,8 @@ final class LocationNames {
     static final LocationNames DEFAULT = new LocationNames();
 
     static {
-        final byte[] name = "default".getBytes(StandardCharsets.UTF_8);
-        DEFAULT.buffer.putBytes(ZONE, name);
-        DEFAULT.buffer.putBytes(RACK, name);
+        DefaultNames.UNKNOWN.writeTo(DEFAULT.buffer, ZONE);
+        DefaultNames.UNKNOWN.writeTo(DEFAULT.buffer, RACK);
     }
 
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BRICK + Names.LENGTH]);

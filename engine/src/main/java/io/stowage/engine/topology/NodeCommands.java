@@ -14,8 +14,10 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LocatedBy;
 import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.ReportedLocationTable;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.state.Troubles;
 import io.stowage.engine.table.RowTable;
@@ -23,7 +25,12 @@ import org.agrona.DirectBuffer;
 
 /** Handles the commands that register, move, rename and remove nodes. */
 public final class NodeCommands {
+    /** The schema version from which a daemon sends no location unless it was given one. */
+    private static final int NO_DEFAULTS_VERSION = 9;
+
     private final ClusterTable cluster;
+    private final LocationRules rules;
+    private final ReportedLocationTable reported;
     private final Topology topology;
     private final NodeTable nodes;
     private final ChunkTable chunks;
@@ -40,6 +47,8 @@ public final class NodeCommands {
     public NodeCommands(
             final Tables tables, final Topology topology, final Renumbering renumbering, final Replies replies) {
         cluster = tables.cluster;
+        rules = new LocationRules(tables);
+        reported = tables.reportedLocations;
         nodes = tables.nodes;
         chunks = tables.chunks;
         faults = tables.faults;
@@ -50,7 +59,8 @@ public final class NodeCommands {
 
     /**
      * Registers a node, identified by its data IP address, or completes one that a chunk's registration created.
-     * Repeating a registration succeeds, but one with a different name or location is refused.
+     * Repeating a registration succeeds, but one with a different name is refused. So is one with a different location,
+     * unless {@link LocationRules} let it move the node.
      */
     public void registerNode(final CommandContext command) {
         registerNode.wrap(command.buffer(), command.messageOffset(), command.blockLength(), command.version());
@@ -82,12 +92,18 @@ public final class NodeCommands {
             return;
         }
         final int known = nodes.findByIp(ipHigh, ipLow);
-        if (known != RowTable.NONE && nodes.isPlaced(known)) {
+        if (senderOf(command) == LocatedBy.DAEMON && command.version() < NO_DEFAULTS_VERSION) {
+            rules.dropOldDefaults(known, names);
+        }
+        if (known != RowTable.NONE && nodes.locatedBy(known) != LocatedBy.NOBODY) {
             if (command.header().role() == Role.CHUNK && nodes.hasName(known, names.buffer, LocationNames.NODE)) {
                 nodes.clearFormerName(known);
             }
-            if (nodes.hasCurrentOrFormerName(known, names.buffer, LocationNames.NODE)
-                    && topology.isLocatedAt(known, names)) {
+            final boolean hasName = nodes.hasCurrentOrFormerName(known, names.buffer, LocationNames.NODE);
+            if (cluster.level() >= FeatureLevel.V0_9) {
+                correctLocation(command, known, hasName);
+            }
+            if (hasName && topology.isLocatedAt(known, names)) {
                 reply(command, known);
             } else {
                 replies.send(command, ResultCode.CONFLICT, Reason.NODE_DIFFERS, nodes.id(known), 0);
@@ -115,8 +131,41 @@ public final class NodeCommands {
                     nodes.name(known, names.buffer, LocationNames.NODE);
                 }
                 move(command, known);
+                nodes.locatedBy(known, senderOf(command));
                 reply(command, known);
             }
+        }
+    }
+
+    private LocatedBy senderOf(final CommandContext command) {
+        if (cluster.level() < FeatureLevel.V0_9) {
+            return LocatedBy.UNRECORDED;
+        }
+        return command.header().role() == Role.CHUNK ? LocatedBy.DAEMON : LocatedBy.OPERATOR;
+    }
+
+    /**
+     * Moves a node that registers again, if the rules allow that, and records what its daemon reports. A location that
+     * cannot be created is only recorded, because a refusal would keep the daemon from serving its data.
+     */
+    private void correctLocation(final CommandContext command, final int node, final boolean hasName) {
+        final LocatedBy sender = senderOf(command);
+        if (sender == LocatedBy.DAEMON && topology.isLocatedAt(node, names)) {
+            reported.clearRow(node);
+        } else if (sender == LocatedBy.DAEMON) {
+            reported.put(node, names.buffer, LocationNames.ZONE);
+        }
+        rules.keepKnown(node, names);
+        rules.keepBrick(node, names);
+        if (hasName
+                && !topology.isLocatedAt(node, names)
+                && rules.mayMove(node, sender, names)
+                && topology.hasRowsForLocation()
+                && topology.findLookalike(names) == 0) {
+            if (rules.hasNoLocation(node) || sender == LocatedBy.OPERATOR) {
+                nodes.locatedBy(node, sender);
+            }
+            move(command, node);
         }
     }
 
@@ -175,7 +224,7 @@ public final class NodeCommands {
             replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, nodes.limit(), nodes.count());
             return;
         }
-        nodes.placed(node);
+        nodes.locatedBy(node, senderOf(command));
         topology.changed(command);
         reply(command, node);
     }
@@ -194,9 +243,16 @@ public final class NodeCommands {
             replies.send(command, ResultCode.MALFORMED, Reason.BAD_NAME, 0, 0);
         } else if (!topology.hasRowsForLocation()) {
             replies.send(command, ResultCode.BUSY, Reason.LIMIT_REACHED, 0, 0);
-        } else if (topology.isLocatedAt(node, names) || !refuseIfLookalike(command)) {
-            move(command, node);
-            replies.send(command, ResultCode.OK);
+        } else {
+            if (cluster.level() >= FeatureLevel.V0_9) {
+                rules.keepKnown(node, names);
+            }
+            if (topology.isLocatedAt(node, names) || !refuseIfLookalike(command)) {
+                move(command, node);
+                nodes.locatedBy(node, senderOf(command));
+                reported.clearRow(node);
+                replies.send(command, ResultCode.OK);
+            }
         }
     }
 
@@ -226,7 +282,6 @@ public final class NodeCommands {
             topology.place(node, names);
             topology.changed(command);
         }
-        nodes.placed(node);
     }
 
     /** Handles {@code RemoveNode}, which is refused while the node has chunks. */

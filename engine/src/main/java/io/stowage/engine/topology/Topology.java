@@ -6,6 +6,7 @@ import io.stowage.codecs.TopologyStableEncoder;
 import io.stowage.engine.candidate.CandidateIndex;
 import io.stowage.engine.command.CommandContext;
 import io.stowage.engine.command.Replies;
+import io.stowage.engine.state.AssumedLocations;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.DomainTable;
@@ -14,6 +15,7 @@ import io.stowage.engine.state.Names;
 import io.stowage.engine.state.NodeCopyTable;
 import io.stowage.engine.state.NodeHealthTable;
 import io.stowage.engine.state.NodeTable;
+import io.stowage.engine.state.ReportedLocationTable;
 import io.stowage.engine.state.SafetyVersion;
 import io.stowage.engine.state.StopNodeTable;
 import io.stowage.engine.state.Tables;
@@ -28,6 +30,8 @@ public final class Topology {
     private final ConfigTable config;
     private final DomainTable domains;
     private final NodeTable nodes;
+    private final ReportedLocationTable reported;
+    private final AssumedLocations assumed;
     private final NodeHealthTable paths;
     private final NodeCopyTable copies;
     private final StopNodeTable stopNodes;
@@ -42,6 +46,8 @@ public final class Topology {
         config = tables.config;
         domains = tables.domains;
         nodes = tables.nodes;
+        reported = tables.reportedLocations;
+        assumed = tables.assumedLocations;
         paths = tables.nodeHealth;
         copies = tables.nodeCopies;
         stopNodes = tables.stopNodes;
@@ -79,6 +85,7 @@ public final class Topology {
 
     void remove(final int node) {
         leaveDomains(node);
+        reported.clearRow(node);
         paths.clearRow(node);
         copies.clearRow(node);
         stopNodes.clearRow(node);
@@ -100,15 +107,15 @@ public final class Topology {
     }
 
     void leaveDomains(final int node) {
-        final int brick = nodes.brick(node);
-        domains.addNodes(brick == RowTable.NONE ? nodes.rack(node) : brick, -1);
+        final int brick = nodes.statedBrick(node);
+        domains.addNodes(brick == RowTable.NONE ? nodes.statedRack(node) : brick, -1);
     }
 
     boolean isLocatedAt(final int node, final LocationNames names) {
-        final int brick = nodes.brick(node);
+        final int brick = nodes.statedBrick(node);
         return (brick == RowTable.NONE ? !names.hasBrick() : hasName(brick, names))
-                && hasName(nodes.zone(node), names)
-                && hasName(nodes.rack(node), names);
+                && hasName(nodes.statedZone(node), names)
+                && hasName(nodes.statedRack(node), names);
     }
 
     private boolean hasName(final int domain, final LocationNames names) {
@@ -124,6 +131,7 @@ public final class Topology {
      */
     public void changed(final CommandContext command) {
         cluster.raiseTopologyVersion(command.timestampMs());
+        assumed.update();
         safety.outdateAll();
         candidates.invalidate();
         topologyChanged
@@ -134,6 +142,17 @@ public final class Topology {
         replies.announce(command, Role.EXTENT_MANAGER, topologyChanged.encodedLength());
         replies.announce(command, Role.SERVICE_MANAGER, topologyChanged.encodedLength());
         replies.announce(command, Role.OPERATOR, topologyChanged.encodedLength());
+    }
+
+    /**
+     * Derives again where the nodes without a location count, after the feature level or a chunk's pool has changed.
+     * Announces a topology change if there are any.
+     */
+    public void reassume(final CommandContext command) {
+        assumed.update();
+        if (nodes.hasAssumptions()) {
+            changed(command);
+        }
     }
 
     /**

@@ -5,6 +5,7 @@ import io.stowage.codecs.PoolConfigQueryEncoder;
 import io.stowage.codecs.PoolConfigReplyDecoder;
 import io.stowage.model.placement.Chunk;
 import io.stowage.model.placement.Place;
+import io.stowage.model.placement.UnknownLocations;
 import io.stowage.model.space.Settings;
 import io.stowage.model.space.Space;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ final class ClusterReader {
     private final PlacementFixture fixture;
     private final Map<Integer, Place> places = new HashMap<>();
     private final List<Integer> zones = new ArrayList<>();
+    private int unknownRack;
 
     ClusterReader(final PlacementFixture fixture) {
         this.fixture = fixture;
@@ -59,7 +61,8 @@ final class ClusterReader {
                             space[1],
                             scores.getOrDefault(id, Chunk.FULL_SCORE)));
         }
-        return new ClusterState(settings(), chunks, zones, Map.copyOf(fixture.widths));
+        return new ClusterState(
+                settings(), UnknownLocations.assume(chunks, unknownRack), zones, Map.copyOf(fixture.widths));
     }
 
     Settings settings() {
@@ -127,6 +130,7 @@ final class ClusterReader {
             final int zone = Objects.requireNonNull(domains.get(List.of(DomainLevel.ZONE, 0, row.zone())));
             final int rack = Objects.requireNonNull(domains.get(List.of(DomainLevel.RACK, zone, row.rack())));
             final int brick = domains.getOrDefault(List.of(DomainLevel.BRICK, rack, row.brick()), 0);
+            unknownRack = row.rack().equals("default") ? rack : unknownRack;
             places.put((int) row.node(), Place.of(zone, rack, brick, (int) row.node()));
         }
     }

@@ -28,6 +28,9 @@ class PlacementStepsTest {
     private static final int REQUESTS = 20;
     private static final int THIN_REQUESTS = 8;
 
+    /** The number of the first node without a location. A quarter of the clusters have such nodes. */
+    private static final int UNLOCATED_NODES = 1_000;
+
     /**
      * Sent first in each cluster, because random requests rarely meet a chunk with sparse thin data while several
      * candidates remain.
@@ -49,6 +52,9 @@ class PlacementStepsTest {
                     fixture.reportDegradedDisks();
                 }
                 RandomTopology.build(fixture, random);
+                for (int node = 0; node < (seed % 4 == 1 ? 3 : 0); node++) {
+                    fixture.chunk(UNLOCATED_NODES + node, "", "", 4L << 30);
+                }
                 if (seed % 3 == 0) {
                     fixture.awaitDiskScores();
                 }

@@ -173,7 +173,19 @@ record LossRisk(
                 .toList();
     }
 
+    /** A node without a location could stand in any domain, so spread over the named ones proves nothing. */
+    private static boolean isPartlyUnknown(final List<NodeRow> nodes, final Function<NodeRow, String> name) {
+        return nodes.stream()
+                        .map(node -> name.apply(node).equals(TopologyResolver.DEFAULT_DOMAIN))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     private static Verdict bySpread(final List<NodeRow> hit, final List<NodeRow> all, final List<Redundancy> schemes) {
+        if (isPartlyUnknown(all, NodeRow::zone) || isPartlyUnknown(all, NodeRow::rack)) {
+            return Verdict.POSSIBLE;
+        }
         final Predicate<Function<NodeRow, Object>> isSafe = domain -> schemes.stream()
                 .allMatch(scheme -> maxLostSegments(hit, all, scheme.segments(), domain) <= scheme.tolerated());
         if (isSafe.test(node -> List.of(node.zone(), node.rack()))) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Resolves names typed by the user to disks, nodes, racks, zones and pools. Ambiguous names are rejected. */
 final class TopologyResolver {
     /** The engine's rack and zone name for a node whose location was not specified. */
-    private static final String DEFAULT_DOMAIN = "default";
+    static final String DEFAULT_DOMAIN = "default";
 
     private static final Pattern WITH_KIND = Pattern.compile("(?i)(?:(?:an?|the)\\s+)?([a-z]+)(?:[\\s:=]+(.+))?");
     private static final int MAX_LISTED = 6;

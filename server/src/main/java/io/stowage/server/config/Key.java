@@ -349,8 +349,8 @@ public enum Key {
             text(""),
             "Data IP of this node. Empty: the saved one; at the first start, the address from which the server is reached."),
     AGENT_NODE_NAME("agent.node-name", text(""), "Display name of this node. Empty: the host name."),
-    AGENT_ZONE("agent.zone", text("zone-1"), "Zone of this node."),
-    AGENT_RACK("agent.rack", text("rack-1"), "Rack of this node."),
+    AGENT_ZONE("agent.zone", text(""), "Zone of this node. Empty: not known."),
+    AGENT_RACK("agent.rack", text(""), "Rack of this node. Empty: not known."),
     AGENT_BRICK("agent.brick", text(""), "Chassis of this node. Empty: none."),
     AGENT_POOL("agent.pool", text(""), "Storage pool of this node's chunks. Empty: the default pool."),
     AGENT_CHUNKS(

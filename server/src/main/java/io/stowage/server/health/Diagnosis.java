@@ -77,6 +77,7 @@ public record Diagnosis(List<Finding> findings) {
             IdleFindings.add(findings, seen);
             OverfullFindings.add(findings, seen.fleet());
             MinSpread.addFinding(findings, seen);
+            LocationFindings.add(findings, seen);
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);
             UnprotectedFindings.add(findings, seen);

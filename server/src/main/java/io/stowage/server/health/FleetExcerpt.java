@@ -52,7 +52,7 @@ final class FleetExcerpt {
         faults.forEach(fault -> excerpt.addChunk(chunkOf(fault)));
         excerpt.addWorstLosses();
         excerpt.addRuledPools();
-        excerpt.addMissingNodes();
+        excerpt.addMissingNodes(faults);
         return new Fleet(List.copyOf(excerpt.chunks.values()), List.copyOf(excerpt.nodes.values()), state.pools());
     }
 
@@ -97,9 +97,13 @@ final class FleetExcerpt {
         }
     }
 
-    /** Adds the nodes with stranded space or in a full domain, and those of chunks that are healthy or have recovered since they were listed. */
-    private void addMissingNodes() {
+    /** Adds the nodes with a doubtful location, with stranded space or in a full domain, and those of chunks that are healthy or have recovered since they were listed. */
+    private void addMissingNodes(final List<TroubleRow> faults) {
         final List<Integer> missing = Stream.of(
+                        faults.stream()
+                                .filter(fault -> fault.kind() == TroubleKind.LOCATION_UNKNOWN
+                                        || fault.kind() == TroubleKind.LOCATION_DIFFERS)
+                                .map(TroubleRow::subject),
                         chunks.values().stream().map(ChunkRow::node),
                         new CapacityQueries(state).usableRoom().stream().map(UsableRoomRow::strandedNode),
                         new CapacityQueries(state).survivalSpace().stream().map(SurvivalSpaceRow::fullDomainNode))

@@ -180,8 +180,16 @@ public enum HealthCode {
             "when the work is done, 'stowage node maintenance NODE off'",
             Level.WARN),
     MIN_SPREAD_CHUNK(
-            "The cluster has several nodes, and `MIN_SPREAD` is `CHUNK`, as `stowage up` sets it: the segments of an extent may share a node, whose failure then takes them all.",
+            "The cluster has several nodes, and `MIN_SPREAD` is `CHUNK`: if only one node has space, it gets all segments of an extent. Where `stowage up` set it, it ends once three nodes work.",
             "'stowage config set MIN_SPREAD NODE', once there are as many nodes as an extent has segments; with fewer, new extents are refused. The setting moves no existing data",
+            Level.WARN),
+    LOCATION_UNKNOWN(
+            "Nodes have no zone or rack, while their pool has several. They [get data only as a last resort](../concepts/placement.md#unknown-locations). If they hold any, the survival of racks and zones is not known.",
+            "set agent.zone and agent.rack, or your daemon's location, and restart it; or 'stowage node move NODE --zone ZONE --rack RACK'",
+            Level.WARN),
+    LOCATION_DIFFERS(
+            "A daemon reports a location that was [not applied](../operating/nodes.md#correct-a-location), or none for a node that is in the old default `zone-1` or `rack-1`.",
+            "if the daemon is right, 'stowage node move NODE --zone ZONE --rack RACK'; otherwise correct its location, and restart it",
             Level.WARN),
     CHUNK_UNHEARD(
             "Chunks are registered but have not sent a keepalive yet. They receive no data.",

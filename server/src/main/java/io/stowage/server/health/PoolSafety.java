@@ -63,6 +63,11 @@ public record PoolSafety(
         return Math.max(0, level.of(row).none() - row.unreadable());
     }
 
+    /** Returns whether some data is on a node without a location, so that nothing is known about racks and zones. */
+    public boolean hasUnlocatedData() {
+        return row.racks().extents() < extents();
+    }
+
     /** Returns whether some extent would not survive the failure of a single chunk. */
     public boolean isUnprotected() {
         return row.chunks().none() > 0;
@@ -112,7 +117,7 @@ public record PoolSafety(
     }
 
     private int limit(final DomainLevel level, final int losable) {
-        return level.of(row).none() > 0 ? 0 : losable;
+        return level.of(row).none() > 0 || level.of(row).extents() < extents() ? 0 : losable;
     }
 
     /**

@@ -33,6 +33,9 @@ public final class SurvivalText {
         return Stream.of(
                                 survivedFailures.isEmpty() ? "" : "any " + either(survivedFailures) + " at once",
                                 risks,
+                                pool.hasUnlocatedData()
+                                        ? "not known for racks and zones: some data is on nodes without a location"
+                                        : "",
                                 pool.racks() == 1 && !survivedFailures.isEmpty() ? "the cluster has only one rack" : "")
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("; "))
@@ -50,7 +53,8 @@ public final class SurvivalText {
         final String rule = "must survive the loss of a " + ruleDomain(pool);
         if (pool.rule().unmet() > 0) {
             return rule + "; " + unmet(pool) + " not meet this rule";
-        } else if (!pool.row().known()) {
+        } else if (!pool.row().known()
+                || (pool.hasUnlocatedData() && pool.rule().unknown() > 0)) {
             return rule + "; whether all data meets this rule is not known";
         } else if (pool.rule().unknown() > 0) {
             return rule + "; not known for up to " + Figures.count(pool.rule().unknown(), "degraded extent")

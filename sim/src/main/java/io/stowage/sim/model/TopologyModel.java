@@ -45,6 +45,17 @@ public final class TopologyModel {
                         brick.isEmpty() ? "node " + node : "brick " + brick));
     }
 
+    /** Applies an accepted registration. One without a brick leaves a node that stays in its rack as it is. */
+    public void register(final int node, final String zone, final String rack, final String brick) {
+        final Names known = nodes.get(node);
+        if (known == null
+                || !brick.isEmpty()
+                || !known.zone().equals(zone)
+                || !known.rack().equals(rack)) {
+            place(node, zone, rack, brick);
+        }
+    }
+
     /** Adds the node at the default location, unless it is known. Called when a chunk registers on it. */
     public void addIfAbsent(final int node) {
         if (!nodes.containsKey(node)) {
@@ -80,6 +91,11 @@ public final class TopologyModel {
     public Place numbers(final int node) {
         final Names at = place(node);
         return new Place(zone(at.zone()), number(at.zone(), at.rack()), number(at.zone(), at.rack(), at.brick()), node);
+    }
+
+    /** Returns the number of the rack that holds the nodes without a location, as used by {@link #numbers}. */
+    public int unknownRack() {
+        return number(UNNAMED, UNNAMED);
     }
 
     /** Returns the number of a zone, as used by {@link #numbers}. */

@@ -18,6 +18,7 @@ import io.stowage.model.placement.HeadroomRules;
 import io.stowage.model.placement.PreferenceRules;
 import io.stowage.model.placement.Request;
 import io.stowage.model.placement.SpreadGuardRules;
+import io.stowage.model.placement.UnknownLocations;
 import io.stowage.model.space.Amount;
 import io.stowage.model.space.RowKey;
 import io.stowage.model.space.SpaceModel;
@@ -96,7 +97,7 @@ final class GrantCheck {
                         model.space(id, Tier.CAPACITY),
                         model.space(id, Tier.PERFORMANCE),
                         row.score())));
-        return new Cluster(model.settings(), chunks);
+        return new Cluster(model.settings(), UnknownLocations.assume(chunks, topology.unknownRack()));
     }
 
     SlotModel slots() {

@@ -44,7 +44,7 @@ final class TopologyTracker {
                 registered.wrapAndApplyHeader(new UnsafeBuffer(reply), 0, header);
                 final int node = (int) registered.node();
                 final RegisterNodeDecoder command = new RegisterNodeDecoder().wrapAndApplyHeader(buffer, 0, header);
-                model.place(node, command.zone(), command.rack(), command.brick());
+                model.register(node, command.zone(), command.rack(), command.brick());
             }
             case MoveNodeDecoder.TEMPLATE_ID -> {
                 final MoveNodeDecoder command = new MoveNodeDecoder().wrapAndApplyHeader(buffer, 0, header);

@@ -58,10 +58,10 @@ public final class AgentOptions {
     @Option(names = "--node-name", paramLabel = "NAME", description = "Name of this node. Default: the host name.")
     private @Nullable String nodeName;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Zone of this node. Default: zone-1.")
+    @Option(names = "--zone", paramLabel = "ZONE", description = "Zone of this node. Default: not known.")
     private @Nullable String zone;
 
-    @Option(names = "--rack", paramLabel = "RACK", description = "Rack of this node. Default: rack-1.")
+    @Option(names = "--rack", paramLabel = "RACK", description = "Rack of this node. Default: not known.")
     private @Nullable String rack;
 
     @Option(names = "--brick", paramLabel = "BRICK", description = "Chassis of this node. Default: none.")

@@ -42,10 +42,7 @@ record AdoptedConfiguration(
      * The agent's settings that describe one machine. They are copied, because machines are often alike, and an agent
      * without them would choose directories by itself.
      */
-    private static final Set<Key> LOCATION_AND_DISKS = EnumSet.of(
-            Key.AGENT_ZONE,
-            Key.AGENT_RACK,
-            Key.AGENT_BRICK,
+    private static final Set<Key> DISKS = EnumSet.of(
             Key.AGENT_POOL,
             Key.AGENT_CHUNKS,
             Key.AGENT_CHUNK_DIRECTORIES,
@@ -76,7 +73,10 @@ record AdoptedConfiguration(
                 && old.constant(Key.UPGRADE_LEVEL, UpgradePolicy.values()) != UpgradePolicy.HOLD) {
             values.putIfAbsent(Key.CLUSTER_ENCRYPTION, "required");
         }
-        // Agents that read this file must not all register as the old machine.
+        // Agents that read this file must not all register as the old machine, or move their nodes to its rack.
+        values.remove(Key.AGENT_ZONE);
+        values.remove(Key.AGENT_RACK);
+        values.remove(Key.AGENT_BRICK);
         values.remove(Key.AGENT_DATA_IP);
         values.remove(Key.AGENT_NODE_NAME);
         return values;
@@ -119,7 +119,7 @@ record AdoptedConfiguration(
         final boolean hasOtherMachines =
                 members != null && members.members().stream().anyMatch(member -> !member.equals(oldMember()));
         return hasOtherMachines
-                ? LOCATION_AND_DISKS.stream().filter(old::isSet).map(Key::path).toList()
+                ? DISKS.stream().filter(old::isSet).map(Key::path).toList()
                 : List.of();
     }
 

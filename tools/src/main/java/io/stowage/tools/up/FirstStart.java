@@ -13,7 +13,6 @@ import io.stowage.tools.cli.Terminal;
  * a few hundred fit on each chunk. An existing cluster is left unchanged.
  */
 final class FirstStart {
-    private static final long SPREAD_CHUNK = 0;
     private static final long LARGEST_EXTENT = 256L << 20;
     private static final long SMALLEST_EXTENT = 1L << 20;
     private static final long EXTENTS_PER_CHUNK = 512;
@@ -31,11 +30,12 @@ final class FirstStart {
 
     /**
      * Lets the replicas of an extent share a node ({@code MIN_SPREAD = CHUNK}), so that a single machine can hold them
-     * all. Does nothing unless the cluster is new.
+     * all. That ends when enough nodes have joined. Does nothing unless the cluster is new.
      */
     void allowOneNode() {
         if (fresh) {
-            operator.configure(ConfigKey.MIN_SPREAD, SPREAD_CHUNK).orThrow();
+            operator.command(() -> operator.client().shareNodesUntilEnoughJoin())
+                    .orThrow();
             terminal.line("A new cluster of one node: replicas may share it (MIN_SPREAD = CHUNK)");
         }
     }

@@ -39,8 +39,7 @@ import picocli.CommandLine.Spec;
                         + " view. Start here on a new machine.",
         footer = {
             "",
-            "A fresh cluster of one node gets MIN_SPREAD = CHUNK, so that replicas may share the node. Before a second node joins:",
-            "  stowage config set MIN_SPREAD NODE",
+            "A fresh cluster of one node gets MIN_SPREAD = CHUNK, so that replicas may share the node. That ends when three nodes have joined.",
             "If its chunks are small, it also gets smaller extents (EXTENT_BYTES)."
         })
 public final class Up implements Runnable {

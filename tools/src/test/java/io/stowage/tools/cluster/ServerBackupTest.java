@@ -111,7 +111,10 @@ class ServerBackupTest {
                                 "--dir=" + scratch.resolve("members"),
                                 "--members=0=alpha:5710,1=beta:5710,2=gamma:5710")
                         .text())
-                .contains("check          agent.rack, agent.chunk-directories (");
+                .contains("check          agent.chunk-directories (");
+        assertThat(scratch.resolve("members/member-1").resolve(Settings.FILE))
+                .content()
+                .doesNotContain("r7");
         assertThat(restore(data, scratch.resolve("server")).text()).doesNotContain("agent.rack");
     }
 

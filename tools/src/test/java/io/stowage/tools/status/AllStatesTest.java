@@ -460,8 +460,8 @@ class AllStatesTest {
         }
 
         /** Runs a scenario line without checking its result. */
-        void runUnchecked(final String line) {
-            runner.runLine(line.replace('\'', '"'));
+        String runUnchecked(final String line) {
+            return runner.runLine(line.replace('\'', '"'));
         }
 
         void run(final String command) {

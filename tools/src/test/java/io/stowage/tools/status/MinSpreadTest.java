@@ -2,6 +2,7 @@ package io.stowage.tools.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.WorstLoss;
 import io.stowage.tools.status.AllStatesTest.Site;
@@ -47,6 +48,35 @@ class MinSpreadTest {
 
         site.run("{'command':'setConfig','key':'MIN_SPREAD','value':1}");
         assertThat(site.health()).doesNotContain("MIN_SPREAD");
+    }
+
+    @Test
+    void shouldEndAProvisionalSettingAtTheThirdNode() {
+        site.run("{'command':'setConfig','key':'MIN_SPREAD','value':0,'untilEnoughNodes':true}");
+        addChunk(4, 2);
+        assertThat(areNodesApartAfterATick()).isFalse();
+
+        addChunk(5, 3);
+        assertThat(areNodesApartAfterATick()).isTrue();
+
+        site.run("{'command':'setConfig','key':'MIN_SPREAD','value':0}");
+        assertThat(areNodesApartAfterATick()).isFalse();
+    }
+
+    @Test
+    void shouldKeepAProvisionalSettingWhileWiderExtentsNeedIt() {
+        site.run("{'command':'setConfig','key':'MIN_SPREAD','value':0,'untilEnoughNodes':true}");
+        addChunk(4, 2);
+        site.run("{'command':'reserveForAllocation','em':21,'version':1,'items':"
+                + "[{'tier':'CAPACITY','provision':'THICK','replicas':4}]}");
+        addChunk(5, 3);
+
+        assertThat(areNodesApartAfterATick()).isFalse();
+    }
+
+    private boolean areNodesApartAfterATick() {
+        site.runUnchecked("{'tick':100}");
+        return MinSpread.isNode(site.queries.config());
     }
 
     @Test

@@ -17,8 +17,8 @@ import io.stowage.codecs.Tier;
  * @param chunks the extents, counted by how many chunk failures they survive.
  * @param nodes the same for node failures.
  * @param bricks the same for brick failures; a node without a brick counts as one.
- * @param racks the same for rack failures.
- * @param zones the same for zone failures.
+ * @param racks the same for rack failures. It counts no extent if some data is on a node whose rack is not known.
+ * @param zones the same for zone failures, with the same exception.
  * @param unreadable the number of extents that cannot be read now.
  * @param degraded the number of extents with a stale or unreachable segment.
  * @param movesWaiting the number of extents that are waiting for a move to improve their spread.
@@ -77,6 +77,8 @@ public record SpreadRow(
     }
 
     static SpreadRow of(final SpreadReplyDecoder.RowsDecoder row) {
+        final boolean hasUnlocated = row.unlocatedNodes() != SpreadReplyDecoder.RowsDecoder.unlocatedNodesNullValue()
+                && row.unlocatedNodes() > 0;
         return new SpreadRow(
                 (int) row.pool(),
                 row.tier(),
@@ -85,8 +87,8 @@ public record SpreadRow(
                 Survival.of(row.chunks()),
                 Survival.of(row.nodes()),
                 Survival.of(row.bricks()),
-                Survival.of(row.racks()),
-                Survival.of(row.zones()),
+                hasUnlocated ? Survival.UNKNOWN : Survival.of(row.racks()),
+                hasUnlocated ? Survival.UNKNOWN : Survival.of(row.zones()),
                 row.unreadable(),
                 row.degraded(),
                 row.movesWaiting(),

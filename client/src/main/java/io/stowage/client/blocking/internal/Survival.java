@@ -13,6 +13,8 @@ import java.util.OptionalInt;
  * @param more the number that survive any three failures.
  */
 public record Survival(long none, long one, long two, long more) {
+    static final Survival UNKNOWN = new Survival(0, 0, 0, 0);
+
     static Survival of(final SurvivalDecoder counts) {
         return new Survival(counts.none(), counts.one(), counts.two(), counts.more());
     }

@@ -79,6 +79,11 @@ public record Chunk(
                 id, pool, place, adminState, Health.HEALTHY, Isolation.NONE, running, capacity, performance, score);
     }
 
+    /** Returns a copy of this chunk in another place. */
+    Chunk at(final Place other) {
+        return new Chunk(id, pool, other, adminState, health, isolation, running, capacity, performance, score);
+    }
+
     public Space space(final Tier tier) {
         return tier == Tier.PERFORMANCE ? performance : capacity;
     }

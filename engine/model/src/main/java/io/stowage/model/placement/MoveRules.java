@@ -15,11 +15,12 @@ import java.util.stream.Stream;
 public record MoveRules(Cluster cluster, Request request, Chunk source) {
     /**
      * Returns whether, on this chunk, the segment would share each failure domain with no more siblings than it does at
-     * its source.
+     * its source. An unlocated node could share any.
      */
     public boolean keepsSpread(final Chunk chunk) {
-        return Stream.of(Level.values())
-                .allMatch(level -> siblingsInDomain(chunk, level) <= siblingsInDomain(source, level));
+        return (!chunk.place().isUnlocated() || source.place().isUnlocated())
+                && Stream.of(Level.values())
+                        .allMatch(level -> siblingsInDomain(chunk, level) <= siblingsInDomain(source, level));
     }
 
     /**
@@ -51,7 +52,7 @@ public record MoveRules(Cluster cluster, Request request, Chunk source) {
                 .filter(chunk -> rules.firstViolation(chunk.asHealthy(), request.existing())
                                 .isEmpty()
                         && rules.fits(chunk))
-                .filter(chunk -> !chunk.isDegraded() && keepsSpread(chunk))
+                .filter(chunk -> !chunk.isDegraded() && !chunk.place().isUnlocated() && keepsSpread(chunk))
                 .filter(chunk -> staysBelowHighWater(chunk) || !staysBelowHighWater(lowering))
                 .toList();
     }

@@ -66,8 +66,21 @@ public record SpreadGuardRules(Cluster cluster, Request request, int dataSegment
         return all.size() >= request.width();
     }
 
+    /**
+     * Returns whether a chunk can take a segment beside those {@code placed}. An unlocated node could
+     * stand in any rack, so it is never safe, and its segments count against every rack and zone.
+     */
     private boolean isSafe(final Chunk chunk, final List<Integer> placed, final Level level) {
-        return cluster.segmentsIn(intact(placed), level, chunk.domain(level)) < tolerance();
+        final List<Integer> intact = intact(placed);
+        if (level.compareTo(Level.RACK) < 0 || tolerance() <= 0) {
+            return cluster.segmentsIn(intact, level, chunk.domain(level)) < tolerance();
+        }
+        final List<Integer> located = intact.stream()
+                .filter(id -> !cluster.chunks().containsKey(id)
+                        || !cluster.chunk(id).place().isUnlocated())
+                .toList();
+        final int limit = Math.max(1, tolerance() - (intact.size() - located.size()));
+        return !chunk.place().isUnlocated() && cluster.segmentsIn(located, level, chunk.domain(level)) < limit;
     }
 
     private List<Integer> intact(final List<Integer> placed) {

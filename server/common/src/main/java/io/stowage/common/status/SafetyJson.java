@@ -38,7 +38,7 @@ public final class SafetyJson {
     }
 
     /**
-     * Converts the fault tolerance of one tier of a pool to JSON. {@code survives} is null if it is unknown; the counts
+     * Converts the fault tolerance of one tier of a pool to JSON. {@code survives} is null if it is unknown, and 0 for a level about which nothing is known. The counts
      * cover only extent managers with an up-to-date report.
      */
     public static Map<String, @Nullable Object> pool(final PoolSafety pool) {
@@ -51,7 +51,7 @@ public final class SafetyJson {
                 "survives",
                         pool.survives(DomainLevel.CHUNK).isEmpty()
                                 ? null
-                                : byLevel(level -> pool.survives(level).orElseThrow()),
+                                : byLevel(level -> pool.survives(level).orElse(0)),
                 "extents", pool.extents(),
                 "dependOnOne", byLevel(pool::dependOnOne),
                 "unreadable", row.unreadable(),
