@@ -172,7 +172,8 @@ public final class Workload implements AutoCloseable {
             require(Client.setConfig(key, 0));
         }
         for (int id = 1; id <= CHUNKS; id++) {
-            require("{\"command\":\"registerChunk\",\"ip\":\"10.77.1." + id + "\",\"port\":10201}");
+            require("{\"command\":\"registerChunk\",\"ip\":\"10.77.1." + id
+                    + "\",\"port\":10201,\"storedId\":\"WAIVED\"}");
         }
         keepChunksAlive();
     }
@@ -203,7 +204,7 @@ public final class Workload implements AutoCloseable {
     }
 
     private void startSpaceClient(final String name, final Connection connection, final int extentManager) {
-        require("{\"command\":\"connectEm\",\"em\":" + extentManager + "}");
+        require("{\"command\":\"connectEm\",\"em\":" + extentManager + ",\"tableIdentity\":\"WAIVED\"}");
         final Client client = new Client(name, connection, history, timeline);
         startClient(client, connection, random -> switch (random.nextInt(8)) {
             // A client keeps its space during an outage, so that the next leader could grant it again.
