@@ -23,6 +23,7 @@ import re
 import ssl
 import time
 import urllib.parse
+import uuid
 import zlib
 from collections.abc import Iterator
 from pathlib import Path
@@ -65,10 +66,11 @@ class Cluster:
         return self.send("GET", f"/v1/{query}?{urllib.parse.urlencode(fields)}", None)
 
     def send(self, method: str, path: str, body: Json | None) -> Json:
+        headers = {**self.headers, "Idempotency-Key": str(uuid.uuid4())}  # with it, a retry reserves nothing twice
         while True:
             member = self.members[0]
             try:
-                member.request(method, path, None if body is None else json.dumps(body), self.headers)
+                member.request(method, path, None if body is None else json.dumps(body), headers)
                 reply: Json = json.load(member.getresponse())
                 if reply["result"] in ("OK", "RESYNC") or "items" in reply:  # each item has its own result
                     return reply

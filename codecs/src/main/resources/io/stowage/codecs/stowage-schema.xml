@@ -562,7 +562,7 @@
       <type name="position" primitiveType="int64" description="Log position after the command, bytes; for a query: of the state that it read"/>
       <ref name="reason" type="Reason" description="The reason for the result"/>
       <ref name="result" type="ResultCode" description="The outcome"/>
-      <type name="reserved" primitiveType="uint8" length="5" description="Zeros"/>
+      <type name="reserved" primitiveType="uint8" length="5" description="Zeros, except in a stored reply to the HTTPS listener"/>
     </composite>
     <composite name="IpAddress" description="An IPv6 address, or an IPv4 address mapped into ::ffff:0:0/96 (16 bytes)">
       <type name="high" primitiveType="int64" description="First 8 bytes in network order, as a number"/>

@@ -2,6 +2,7 @@ package io.stowage.engine.command;
 
 import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.CommandHeaderDecoder;
+import net.openhft.hashing.LongHashFunction;
 import org.agrona.DirectBuffer;
 
 /**
@@ -106,6 +107,14 @@ public final class CommandContext {
     /** Returns the correlation ID, or 0 if the frame is too short to have one. */
     public long correlationId() {
         return length >= Frame.MIN_COMMAND_LENGTH ? header.correlationId() : 0;
+    }
+
+    /** Returns a hash of the frame's bytes. */
+    public long fingerprint() {
+        final byte[] array = frame.byteArray();
+        return array == null
+                ? LongHashFunction.xx3().hashMemory(frame.addressOffset(), length)
+                : LongHashFunction.xx3().hashBytes(array, frame.wrapAdjustment(), length);
     }
 
     public static boolean isTrue(final BooleanType value) {

@@ -187,6 +187,7 @@ public final class CommandDispatcher {
     private final Placement placement;
     private final Speculation speculation;
     private final AuditRecorder audit;
+    private final RepeatFilter repeats;
     private final TickDecoder tick = new TickDecoder();
     private final SessionClosedDecoder sessionClosed = new SessionClosedDecoder();
 
@@ -282,6 +283,7 @@ public final class CommandDispatcher {
         deltaCommands = new DeltaCommands(tables, senders, new Deltas(tables, settlement), duplicates, replies);
         reportCommands = new ReportCommands(tables, senders, reports, firstReport, readiness, replies);
         audit = new AuditRecorder(tables);
+        repeats = new RepeatFilter(tables, replies);
         poolCommands.createDefault();
     }
 
@@ -311,10 +313,12 @@ public final class CommandDispatcher {
     }
 
     public void dispatch(final CommandContext command) {
-        final boolean isAudited = audit.begin(command);
-        apply(command);
-        if (isAudited) {
-            audit.finish(command);
+        if (repeats.admits(command)) {
+            final boolean isAudited = audit.begin(command);
+            apply(command);
+            if (isAudited) {
+                audit.finish(command);
+            }
         }
         if (tables.safety.takeRise()) {
             spreadCommands.announce(command);
@@ -421,6 +425,9 @@ public final class CommandDispatcher {
         }
         if (before < FeatureLevel.V0_9 && tables.cluster.level() >= FeatureLevel.V0_9) {
             readiness.onLevel9(command.timestampMs());
+        }
+        if (before < FeatureLevel.V0_9 && tables.cluster.level() >= FeatureLevel.V0_9) {
+            tables.ems.letAllOmitKeys();
         }
         if (before < FeatureLevel.V0_4) {
             tables.safety.outdateAll();

@@ -34,6 +34,9 @@ final class FaultQueries {
     /** How long the refused table of an unregistered extent manager is listed. Its ID may have been a mistake. */
     private static final long REFUSED_UNREGISTERED_MS = 3_600_000;
 
+    /** How long a command without an idempotency key is listed. */
+    private static final long KEYS_MISSING_MS = 86_400_000;
+
     private static final double NEAR_LIMIT = 0.8;
     private static final int LISTED_IN_MEMORY = 16;
 
@@ -218,6 +221,9 @@ final class FaultQueries {
                 || fault.kind == TroubleKind.POLICY_NOT_APPLIED
                 || fault.kind == TroubleKind.COPIES_FAILING) {
             return ems.findById(fault.subject) != RowTable.NONE;
+        }
+        if (fault.kind == TroubleKind.KEYS_MISSING) {
+            return nowMs - fault.toldAtMs < KEYS_MISSING_MS && ems.findById(fault.subject) != RowTable.NONE;
         }
         if (fault.kind == TroubleKind.TABLE_REFUSED) {
             final int em = ems.findById(fault.subject);

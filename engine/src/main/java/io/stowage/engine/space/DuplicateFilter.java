@@ -6,8 +6,6 @@ import io.stowage.engine.state.AppliedChangeTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Tables;
-import net.openhft.hashing.LongHashFunction;
-import org.agrona.DirectBuffer;
 
 /**
  * Detects a delta or release that is resent after a lost reply, restart or failover. Applying it twice would subtract
@@ -38,11 +36,7 @@ public final class DuplicateFilter {
                 || command.correlationId() == 0) {
             return NO_FINGERPRINT;
         }
-        final DirectBuffer frame = command.buffer();
-        final byte[] array = frame.byteArray();
-        return array == null
-                ? LongHashFunction.xx3().hashMemory(frame.addressOffset(), command.length())
-                : LongHashFunction.xx3().hashBytes(array, frame.wrapAdjustment(), command.length());
+        return command.fingerprint();
     }
 
     /**

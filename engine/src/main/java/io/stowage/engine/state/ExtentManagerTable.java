@@ -12,6 +12,7 @@ import io.stowage.engine.table.TableMemory;
  *    0 first space row + 1; in a free row, the next free row + 1     4 ID, or 0 in a free row
  *    8 space row count       12 1 if a report is required           13 1 if its report predates a restore
  *   14 from feature level 9 on: its {@link Protection}
+ *   15 1 if it was registered before feature level 9, and so needs no idempotency keys
  *   16 incarnation           24 version of the last report          32 last seen, ms
  *   40 capability bits       48 reported bytes                      56 reserved bytes
  *   64 newest session        72 the slots, 48 bytes each:
@@ -44,6 +45,7 @@ public final class ExtentManagerTable extends RowTable {
     private static final int OWES_REPORT = SPACE_ROWS + Integer.BYTES;
     private static final int OUTDATED = OWES_REPORT + Byte.BYTES;
     private static final int PROTECTION = OUTDATED + Byte.BYTES;
+    private static final int MAY_OMIT_KEYS = PROTECTION + Byte.BYTES;
     private static final int INCARNATION = OWES_REPORT + Integer.BYTES;
     private static final int LAST_VERSION = INCARNATION + Long.BYTES;
     private static final int LAST_SEEN = LAST_VERSION + Long.BYTES;
@@ -102,6 +104,20 @@ public final class ExtentManagerTable extends RowTable {
     public void remove(final int row) {
         byId.remove(id(row), row);
         freeRow(row);
+    }
+
+    /** Returns whether the extent manager may reserve and release space over HTTPS without an idempotency key. */
+    public boolean mayOmitKeys(final int row) {
+        return buffer.getByte(offset(row) + MAY_OMIT_KEYS) != 0;
+    }
+
+    /** Exempts the extent managers that are registered now. */
+    public void letAllOmitKeys() {
+        for (int row = 0; row < highWater(); row++) {
+            if (isUsed(row)) {
+                buffer.putByte(offset(row) + MAY_OMIT_KEYS, (byte) 1);
+            }
+        }
     }
 
     public void rebuildIndex() {

@@ -150,6 +150,8 @@ public final class FeatureLevel {
      * <ul>
      *   <li>The state records which settings were set.
      *   <li>The free space of a file system counts once, and a new chunk on tmpfs is refused.
+     *   <li>A command with an idempotency key takes effect once. Over HTTPS, a new extent manager needs one to reserve or
+     *       release space.
      *   <li>A state that began empty refuses all commands if a disk of an earlier state registers before its first grant.
      *   <li>The first new chunk after the start of a single server skips IDs.
      *   <li>A stop check is refused if extents would fall below their write quorum.

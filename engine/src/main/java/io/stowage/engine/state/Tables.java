@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Owns all tables of the engine. The state hash covers {@link #hashed}; the tables of partly received reports, the audit trail and the limits are in
+ * Owns all tables of the engine. The state hash covers {@link #hashed}; the tables of partly received reports, the audit trail, the limits and the idempotency keys are in
  * snapshots but are not hashed.
  *
  * <p>Handlers copy the tables that they use into their own final fields, which saves one load on the hot path.
@@ -78,6 +78,8 @@ public final class Tables implements AutoCloseable {
     public final AuditTable auditChanges;
     public final AuditTable auditRefusals;
     public final LimitsTable loggedLimits;
+    public final KeyTable keys;
+    public final StoredReplyTable storedReplies;
     public final SpaceLimits limits;
     public final NodeCopyLimits copyLimits;
     public final ChunkLoads loads;
@@ -132,6 +134,8 @@ public final class Tables implements AutoCloseable {
         auditChanges = new AuditTable(memory, "auditChanges", AUDIT_CHANGE_ROWS);
         auditRefusals = new AuditTable(memory, "auditRefusals", AUDIT_REFUSAL_ROWS);
         loggedLimits = new LimitsTable(memory);
+        keys = new KeyTable(memory);
+        storedReplies = new StoredReplyTable(memory);
         limits = new SpaceLimits(memory, config, chunks, chunkSpace);
         copyLimits = new NodeCopyLimits(cluster, config, nodes, chunks, disks, nodeCopies);
         loads = new ChunkLoads(chunkSpace, plan);
@@ -167,7 +171,15 @@ public final class Tables implements AutoCloseable {
                 .toList();
         all = Stream.concat(
                         hashed.stream(),
-                        Stream.of(openReports, stagedRows, auditClients, auditChanges, auditRefusals, loggedLimits))
+                        Stream.of(
+                                openReports,
+                                stagedRows,
+                                auditClients,
+                                auditChanges,
+                                auditRefusals,
+                                loggedLimits,
+                                keys,
+                                storedReplies))
                 .toList();
     }
 
@@ -271,6 +283,8 @@ public final class Tables implements AutoCloseable {
         auditChanges.copyFrom(other.auditChanges);
         auditRefusals.copyFrom(other.auditRefusals);
         loggedLimits.copyFrom(other.loggedLimits);
+        keys.copyFrom(other.keys);
+        storedReplies.copyFrom(other.storedReplies);
         openReports.wipe();
         stagedRows.wipe();
         rebuildIndexes();
@@ -307,6 +321,7 @@ public final class Tables implements AutoCloseable {
         extentWidths.rebuildIndex();
         disks.rebuildIndex();
         fileSystems.rebuildIndex();
+        keys.rebuildIndex();
         shortfalls.rebuildIndex();
         rings.invalidate();
         stagedRows.rebuildIndex(openReports);

@@ -147,6 +147,7 @@ public final class Troubles {
                 || fault.kind == TroubleKind.SEGMENTS_UNKNOWN
                 || (fault.kind == TroubleKind.DISK_FAULT && fault.expected == DiskFault.NO_PERMISSION.value())
                 || fault.kind == TroubleKind.DISKS_UNLISTED
+                || fault.kind == TroubleKind.KEYS_MISSING
                 || fault.kind == TroubleKind.REFRESH_UNPROTECTED
                 || fault.kind == TroubleKind.POLICY_NOT_APPLIED
                 || fault.kind == TroubleKind.CAPACITY_UNLICENSED;

@@ -52,7 +52,8 @@ final class ApiResponse {
     static HttpResponseStatus statusOf(final ResultCode result, final Reason reason) {
         return switch (result) {
             case OK, PARTIAL -> HttpResponseStatus.OK;
-            case MALFORMED -> HttpResponseStatus.BAD_REQUEST;
+            case MALFORMED ->
+                reason == Reason.KEY_REUSED ? HttpResponseStatus.UNPROCESSABLE_ENTITY : HttpResponseStatus.BAD_REQUEST;
             case NOT_AUTHORISED -> HttpResponseStatus.FORBIDDEN;
             case UNKNOWN_CHUNK, UNKNOWN_NODE, UNKNOWN_EM -> HttpResponseStatus.NOT_FOUND;
             case NO_SPACE, NO_DOMAIN ->

@@ -7,6 +7,7 @@ import io.stowage.codecs.ReserveForAllocationDecoder;
 import io.stowage.codecs.ReserveForRepositionDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.IdempotencyKeys;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.scenario.RequestLine;
 import io.stowage.scenario.ScenarioException;
@@ -93,8 +94,8 @@ final class HttpsRequests {
     /**
      * Runs a command with the idempotency key {@code key}, or returns its cached response. Only successes are cached.
      * Requests of one role and sender are serialised, so even a concurrent retry finds the response. The correlation ID is
-     * derived from the key, so that the engine detects a repeated space release or usage delta that is no longer in
-     * this cache.
+     * derived from the key, so that the engine recognises a retry that is no longer in this cache, as after a
+     * failover.
      */
     private ApiResponse runOnce(
             final AuthenticatedClient client,
@@ -104,28 +105,28 @@ final class HttpsRequests {
             final PooledSession session) {
         final IdempotencyCache cache = idempotencyCaches.computeIfAbsent(
                 sessionKey.role(), role -> new IdempotencyCache(limits, System::nanoTime));
-        final UUID keyDigest = digest(sessionKey.sender() + " " + key);
+        final UUID keyDigest = digest(sessionKey.role() + " " + sessionKey.sender() + " " + key);
         final UUID lineDigest = digest(client.identity().scope() + " " + line);
         final ApiResponse cached = cache.find(keyDigest, lineDigest);
         if (cached != null) {
-            requireStillReserved(line, newExchange(session, sessionKey));
-            return cached.with("idempotent-replayed", "true");
+            return replay(cached, line, newExchange(session, sessionKey));
         }
-        final ApiResponse answer =
-                run(client, line, sessionKey, newExchange(session, sessionKey, keyDigest.getMostSignificantBits()));
+        final SessionExchange exchange =
+                newExchange(session, sessionKey, IdempotencyKeys.withKey(keyDigest.getMostSignificantBits()));
+        final ApiResponse answer = run(client, line, sessionKey, exchange);
         // A refused command changed nothing, so a retry should run it again.
         if (answer.isOk()) {
             cache.put(keyDigest, lineDigest, answer);
         }
-        return answer;
+        return exchange.wasReplayed() ? replay(answer, line, newExchange(session, sessionKey)) : answer;
     }
 
     /**
-     * Throws {@link Refused} if a retried request reserved space that is no longer reserved, so that its cached
-     * response is not replayed. A space report may have ended the reservation, and others may have taken the space
-     * since.
+     * Returns an earlier response for a retry. Throws {@link Refused} if the request reserved space that is no longer
+     * reserved. A space report may have ended the reservation, and others may have taken the space since.
      */
-    private static void requireStillReserved(final RequestLine line, final SessionExchange exchange) {
+    private static ApiResponse replay(
+            final ApiResponse earlier, final RequestLine line, final SessionExchange exchange) {
         final boolean reserves = line.templateId() == ReserveForAllocationDecoder.TEMPLATE_ID
                 || line.templateId() == ReserveForRepositionDecoder.TEMPLATE_ID;
         if (reserves && !isOpen(line.sender(), line.version(), exchange)) {
@@ -135,6 +136,7 @@ final class HttpsRequests {
                     "what this Idempotency-Key reserved has been reported or freed since; to reserve again, use a new"
                             + " key and the current space version");
         }
+        return earlier.with("idempotent-replayed", "true");
     }
 
     private static boolean isOpen(final int em, final long version, final SessionExchange exchange) {
@@ -154,11 +156,15 @@ final class HttpsRequests {
      * release for a duplicate of an earlier, identical one.
      */
     private SessionExchange newExchange(final PooledSession session, final SessionKey sessionKey) {
-        return newExchange(session, sessionKey, ThreadLocalRandom.current().nextLong());
+        return newExchange(
+                session,
+                sessionKey,
+                IdempotencyKeys.withoutKey(ThreadLocalRandom.current().nextLong()));
     }
 
-    private SessionExchange newExchange(final PooledSession session, final SessionKey sessionKey, final long bits) {
-        return new SessionExchange(session, sessionKey, 1 + (bits >>> 2), limits.listingBytes());
+    private SessionExchange newExchange(
+            final PooledSession session, final SessionKey sessionKey, final long correlationId) {
+        return new SessionExchange(session, sessionKey, correlationId, limits.listingBytes());
     }
 
     private static UUID digest(final String text) {

@@ -2,6 +2,7 @@ package io.stowage.api;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.IdempotencyKeys;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.scenario.EventReader;
 import io.stowage.scenario.JsonSchemas;
@@ -102,7 +103,9 @@ public final class OpenApi {
         if (isQuery) {
             addParameters(parameters, operation.request());
         } else {
-            parameters.addObject().put("$ref", "#/components/parameters/IdempotencyKey");
+            final String key =
+                    IdempotencyKeys.isRequiredFor(operation.templateId()) ? "RequiredIdempotencyKey" : "IdempotencyKey";
+            parameters.addObject().put("$ref", "#/components/parameters/" + key);
             final String name = capitalised(operation.name()) + "Request";
             define(name, operation.request());
             content(described.putObject("requestBody").put("required", true), name);

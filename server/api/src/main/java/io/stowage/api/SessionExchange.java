@@ -13,6 +13,7 @@ import io.stowage.codecs.Reason;
 import io.stowage.codecs.ReplyHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.IdempotencyKeys;
 import io.stowage.codecs.wire.Templates;
 import io.stowage.scenario.FrameTarget;
 import org.agrona.DirectBuffer;
@@ -31,6 +32,7 @@ final class SessionExchange implements FrameTarget {
     private final int maxListingBytes;
     private long correlationId;
     private long listingBytes;
+    private boolean wasReplayed;
 
     /** Creates an exchange whose frames get consecutive correlation IDs, starting at {@code correlationId}. */
     SessionExchange(
@@ -65,6 +67,7 @@ final class SessionExchange implements FrameTarget {
             // A superseded session is unusable, even for reconnecting.
             session.close();
         }
+        wasReplayed |= headerOf(reply).reserved(0) == IdempotencyKeys.REPLAYED;
         listingBytes += Templates.isQuery(templateId) ? reply.capacity() : 0;
         return reply;
     }
@@ -72,6 +75,11 @@ final class SessionExchange implements FrameTarget {
     @Override
     public void onRowsDropped(final int bytes) {
         listingBytes -= bytes;
+    }
+
+    /** Returns whether the engine has sent the stored reply to an earlier request with the same key. */
+    boolean wasReplayed() {
+        return wasReplayed;
     }
 
     /** Returns a query client on this session, for the listener's own lookups. */

@@ -47,7 +47,7 @@ class HttpsClusterTest {
     }
 
     @Test
-    void shouldRedirectExamplesToTheLeaderAndReleaseOnceAcrossFailover() throws IOException {
+    void shouldRedirectExamplesToTheLeaderAndReserveAndReleaseOnceAcrossFailover() throws IOException {
         // given
         final Authority authority = new Authority(directory.resolve("ca"));
         final Authority.Issued serverCertificate = authority.server();
@@ -59,13 +59,14 @@ class HttpsClusterTest {
                     HttpsTestServer.memberContext(directory, IDS, id, port, secrets, serverCertificate)));
         }
         final ClusterMember first = awaitLeader();
+        final String granted;
         try (RawHttpsClient client = new RawHttpsClient(tls, first.tlsPort())) {
             HttpsTestServer.registerThreeNodes(
                     client,
                     HttpsTestServer.bearer(secrets, Role.OPERATOR),
                     HttpsTestServer.bearer(secrets, Role.CHUNK));
             client.post("{\"command\":\"connectEm\",\"em\":1,\"tableIdentity\":\"WAIVED\"}", manager);
-            client.post(RESERVE, manager);
+            granted = client.post(RESERVE, manager, "Idempotency-Key: r").body();
             assertThat(client.post(FREE, manager, "Idempotency-Key: k").statusAndResult())
                     .isEqualTo("200 OK");
         }
@@ -77,7 +78,7 @@ class HttpsClusterTest {
                 HttpsTestServer.write(directory.resolve("secrets"), secrets.only(Role.EXTENT_MANAGER)));
         assertThat(examples.runWithCurl()).hasSize(7).allMatch(line -> line.startsWith("{\"result\":\"OK\""));
 
-        // when: the leader stops, and the release is retried at the new leader
+        // when: the leader stops, and the requests are retried at the new leader
         members.remove(first);
         first.close();
         try (RawHttpsClient client = new RawHttpsClient(tls, awaitLeader().tlsPort())) {
@@ -85,6 +86,11 @@ class HttpsClusterTest {
                     .isEqualTo("200 OK");
 
             // then
+            final RawHttpsClient.Response repeated = client.post(RESERVE, manager, "Idempotency-Key: r");
+            assertThat(repeated.body()).isEqualTo(granted);
+            assertThat(repeated.headers()).containsEntry("idempotent-replayed", "true");
+            assertThat(client.post(FREE, manager, "Idempotency-Key: r").status())
+                    .isEqualTo(422);
             assertThat(client.get("/v1/reservations?em=1", manager)
                             .json()
                             .at("/rows/0/segments")

@@ -39,6 +39,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -642,12 +644,12 @@ class HttpsListenerTest {
         }
         assertThat(pendingExtents(16)).isEqualTo(4);
 
-        // Without an idempotency key both releases count, although each is the first request of its session.
-        for (int i = 0; i < 2; i++) {
-            server.reset();
-            connect().post(free, manager);
-        }
-        assertThat(pendingExtents(16)).isEqualTo(2);
+        assertThat(connect().postWithoutKey(free, manager).statusAndMessage())
+                .startsWith("400")
+                .contains("Idempotency-Key");
+        assertThat(connect().postWithoutKey(reserve(16, 1, 1), manager).status())
+                .isEqualTo(400);
+        assertThat(pendingExtents(16)).isEqualTo(4);
     }
 
     @Test
@@ -779,8 +781,15 @@ class HttpsListenerTest {
         connect().post(connectEm(19, 1), manager);
         final String line = reserve(19, 1, 1);
 
-        final RawHttpsClient client =
-                connect().send((head("POST /v1", manager, "Content-Length: " + line.length()) + line).repeat(3));
+        final RawHttpsClient client = connect()
+                .send(IntStream.range(0, 3)
+                        .mapToObj(key -> head(
+                                        "POST /v1",
+                                        manager,
+                                        "Idempotency-Key: p" + key,
+                                        "Content-Length: " + line.length())
+                                + line)
+                        .collect(Collectors.joining()));
 
         assertThat(client.read().headers()).containsEntry("connection", "close");
         assertThat(pendingExtents(19)).isEqualTo(1);

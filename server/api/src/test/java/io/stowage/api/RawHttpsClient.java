@@ -11,9 +11,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
  * partial requests.
  */
 final class RawHttpsClient implements AutoCloseable {
+    private static final Pattern NEEDS_KEY =
+            Pattern.compile("reserveFor|freeFor|spaceDelta|updateProvision|removeExtents");
+
     private static final int TIMEOUT_MS = 120_000;
     private static final int RECEIVE_BUFFER_BYTES = 4_096;
 
@@ -74,7 +81,22 @@ final class RawHttpsClient implements AutoCloseable {
         return sendPost("/v1", body, headers);
     }
 
+    /** Adds a new Idempotency-Key if the command needs one, and the headers have none. */
     RawHttpsClient sendPost(final String path, final byte[] body, final String... headers) {
+        final List<String> all = new ArrayList<>(List.of(headers));
+        if (NEEDS_KEY.matcher(path + new String(body, StandardCharsets.UTF_8)).find()
+                && all.stream().noneMatch(header -> header.startsWith("Idempotency-Key"))) {
+            all.add("Idempotency-Key: " + UUID.randomUUID());
+        }
+        return sendExactly(path, body, all.toArray(String[]::new));
+    }
+
+    Response postWithoutKey(final String line, final String... headers) {
+        return sendExactly("/v1", line.getBytes(StandardCharsets.UTF_8), headers)
+                .read();
+    }
+
+    private RawHttpsClient sendExactly(final String path, final byte[] body, final String... headers) {
         final String head = head("POST " + path, headers);
         return send(head.substring(0, head.length() - 2) + "Content-Length: " + body.length + "\r\n\r\n")
                 .send(body);

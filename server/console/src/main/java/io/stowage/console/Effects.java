@@ -24,7 +24,8 @@ final class Effects {
             case NO_SECRETS -> "Everybody with an account on the server's machine may act in any role.";
             case CLIENT_CERTIFICATE_EXPIRES -> "These clients are disconnected when their certificates expire.";
             case ACCESS_UNPROTECTED -> "Others may read or forge what should need a credential.";
-            case CLIENT_OUTDATED -> "The feature level does not rise to 9 while these clients are connected.";
+            case CLIENT_OUTDATED ->
+                "A client older than 0.8 holds the feature level, and one without idempotency keys cannot retry safely.";
             case CA_EXPIRES -> "Once it has expired, no certificate that it issued is accepted.";
             case NO_CHUNKS, NO_CHUNK_USABLE -> "Every request for space is refused.";
             case CHUNK_LOST -> "The space of a lost chunk cannot be used.";

@@ -60,6 +60,22 @@ final class AuthenticationFindings {
         }
     }
 
+    static void addMissingKeys(final List<Finding> findings, final List<TroubleRow> faults) {
+        final List<Concern> ems = faults.stream()
+                .filter(fault -> fault.kind() == TroubleKind.KEYS_MISSING)
+                .map(fault -> Concern.of("extent manager", fault.subject(), ""))
+                .toList();
+        if (!ems.isEmpty()) {
+            findings.add(new Finding(
+                    HealthCode.CLIENT_OUTDATED,
+                    Level.WARN,
+                    "a retry by " + Figures.count(ems.size(), "extent manager") + " can reserve or release space twice",
+                    ems,
+                    "send an Idempotency-Key with each HTTPS command; see docs/coding/https.md",
+                    null));
+        }
+    }
+
     private static String nameOf(final TroubleRow fault) {
         return (roleOf(fault) + ' ' + textOf(fault)).strip();
     }

@@ -63,6 +63,7 @@ public record Diagnosis(List<Finding> findings) {
         }
         AuthenticationFindings.addLockouts(findings, seen.faults());
         AuthenticationFindings.addOutdatedClients(findings, seen.faults());
+        AuthenticationFindings.addMissingKeys(findings, seen.faults());
         CredentialFindings.add(findings, seen.faults());
         RecoveryFindings.add(findings, seen);
         SegmentFindings.add(findings, seen);

@@ -75,7 +75,7 @@ public enum HealthCode {
             Level.WARN),
 
     CLIENT_CERTIFICATE_EXPIRES(
-            "The certificate of a client that was connected to the leader in the last two minutes expires within ten days. Up to 16 clients are named.",
+            "The certificate of a client that was connected to the leader in the last two minutes expires within ten days. Up to 16 clients are named. Or, within the last day, an extent manager from before that level has sent an HTTPS command without the [key that makes a retry safe](../coding/https.md#retries-and-idempotency).",
             "run 'stowage init --renew-certificates', and copy each client.crt to its machine; a running client loads it when it next connects, at expiry or after a restart",
             Level.WARN),
 

@@ -17,6 +17,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.UUID;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -71,7 +72,8 @@ final class HttpsConnection implements Connection {
 
     private String request(final String path, final String json) {
         return "POST " + path + " HTTP/1.1\r\nHost: " + Network.hostName(member) + "\r\nAuthorization: Bearer " + secret
-                + "\r\nContent-Length: " + json.length() + "\r\n\r\n" + json;
+                + "\r\nIdempotency-Key: " + UUID.randomUUID() + "\r\nContent-Length: " + json.length() + "\r\n\r\n"
+                + json;
     }
 
     @Override

@@ -9,6 +9,7 @@ import (
 	"os"
 	"reflect"
 	"strings"
+	"time"
 
 	"stowage"
 )
@@ -44,13 +45,20 @@ func newRequest(next call) reflect.Value {
 func withFields(request reflect.Value, next call) reflect.Value {
 	for _, name := range []string{next.Operation + "Request", "AnyRequest", "RequestBody", "Body"} {
 		if setter := method(request, name); setter.IsValid() {
-			return set(setter, next.Fields)
+			return withKey(set(setter, next.Fields))
 		}
 	}
 	var fields map[string]json.RawMessage
 	must(json.Unmarshal(next.Fields, &fields))
 	for name, value := range fields {
 		request = set(method(request, name), value)
+	}
+	return request
+}
+
+func withKey(request reflect.Value) reflect.Value {
+	if setter := method(request, "IdempotencyKey"); setter.IsValid() {
+		return setter.Call([]reflect.Value{reflect.ValueOf(time.Now().String())})[0]
 	}
 	return request
 }

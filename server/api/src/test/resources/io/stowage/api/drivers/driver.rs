@@ -25,6 +25,10 @@ fn argument<'a, T: Deserialize<'a>>(fields: &'a Value, name: &str) -> T {
     if name.ends_with("_request") || name.ends_with("body") {
         return T::deserialize(fields).expect(name);
     }
+    if name == "idempotency_key" {
+        let key: &'static Value = Box::leak(Box::new(json!(format!("{:?}", std::time::SystemTime::now()))));
+        return T::deserialize(key).expect(name);
+    }
     let field = fields.as_object().unwrap().iter().find(|(key, _)| key.to_lowercase() == name.replace('_', ""));
     T::deserialize(field.map_or(&Value::Null, |(_, value)| value)).expect(name)
 }
