@@ -65,6 +65,9 @@ class PackagesTest {
             Map.entry("PlanTable", List.of("balance")),
             Map.entry("QuotaTable", List.of("slots")),
             Map.entry("DiskTable", List.of("chunk")),
+            Map.entry("FileSystemTable", List.of("chunk")),
+            Map.entry("KeyTable", List.of("dispatch")),
+            Map.entry("StoredReplyTable", List.of("dispatch")),
             Map.entry("NodeHealthTable", List.of("chunk", "topology")),
             Map.entry("LinkedRowTable", List.of("space", "slots")));
 

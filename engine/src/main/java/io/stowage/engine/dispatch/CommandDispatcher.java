@@ -427,7 +427,7 @@ public final class CommandDispatcher {
             readiness.onLevel9(command.timestampMs());
         }
         if (before < FeatureLevel.V0_9 && tables.cluster.level() >= FeatureLevel.V0_9) {
-            tables.ems.letAllOmitKeys();
+            extentManagerCommands.exemptFromKeys();
         }
         if (before < FeatureLevel.V0_4) {
             tables.safety.outdateAll();

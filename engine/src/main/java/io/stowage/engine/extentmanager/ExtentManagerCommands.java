@@ -105,6 +105,11 @@ public final class ExtentManagerCommands {
         this.replies = replies;
     }
 
+    /** Lets the registered extent managers go on without idempotency keys, when the feature level rises to 9. */
+    public void exemptFromKeys() {
+        ems.letAllOmitKeys();
+    }
+
     /**
      * Connects an extent manager, creating it if it is new; its reservations and reported space are kept. Refuses,
      * among others, one that lacks an enabled capability or has been superseded by a newer process or session.
