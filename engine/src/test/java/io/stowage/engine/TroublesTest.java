@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * engine lists each for as long as it lasts.
  */
 class TroublesTest {
+    private static final String NEW_NODE_HAS_NO_LOCATION = "LOCATION_UNKNOWN 4 NONE 1";
     private static final int PORT = 10_000;
 
     private EngineFixture fixture = new EngineFixture();
@@ -91,7 +92,7 @@ class TroublesTest {
 
         assertThat(diskGone("10.0.0.3")).isEqualTo(ResultCode.UNKNOWN_CHUNK);
         assertThat(fixture.status().healthy()).isEqualTo(3);
-        assertThat(faults()).isEmpty();
+        assertThat(faults()).containsExactly(NEW_NODE_HAS_NO_LOCATION);
     }
 
     @Test
@@ -109,7 +110,7 @@ class TroublesTest {
                 .containsExactly("REGISTRATION_REFUSED 3 CHUNK_ELSEWHERE 0");
 
         advanceSeconds(31);
-        assertThat(faults()).isEmpty();
+        assertThat(faults()).containsExactly(NEW_NODE_HAS_NO_LOCATION);
     }
 
     @Test

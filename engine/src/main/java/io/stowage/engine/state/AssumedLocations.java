@@ -1,5 +1,7 @@
 package io.stowage.engine.state;
 
+import java.util.TreeSet;
+import java.util.TreeMap;
 import io.stowage.engine.table.RowTable;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,15 +48,15 @@ public final class AssumedLocations {
         if (cluster.level() < FeatureLevel.V0_9 || !(isMixed(DomainTable.ZONE) || isMixed(DomainTable.RACK))) {
             return;
         }
-        final Map<Integer, Pool> pools = new HashMap<>();
-        final Map<Integer, Pool> poolOfNode = new HashMap<>();
+        final Map<Integer, Pool> pools = new TreeMap<>();
+        final Map<Integer, Pool> poolOfNode = new TreeMap<>();
         for (final int chunk : chunksByNodeAge()) {
             final Pool pool = pools.computeIfAbsent(chunks.pool(chunk), _ -> new Pool());
             pool.add(nodes.statedRack(chunks.node(chunk)));
             poolOfNode.putIfAbsent(chunks.node(chunk), pool);
         }
-        final Set<Integer> usedZones = new HashSet<>();
-        final Set<Integer> usedRacks = new HashSet<>();
+        final Set<Integer> usedZones = new TreeSet<>();
+        final Set<Integer> usedRacks = new TreeSet<>();
         for (int node = 0; node < nodes.highWater(); node++) {
             final Pool pool = poolOfNode.get(node);
             if (pool != null) {
@@ -106,7 +108,7 @@ public final class AssumedLocations {
     private final class Pool {
         private final Set<Integer> knownZones = new LinkedHashSet<>();
         private final Set<Integer> knownRacks = new LinkedHashSet<>();
-        private final Map<Integer, Place> places = new HashMap<>();
+        private final Map<Integer, Place> places = new TreeMap<>();
 
         private void add(final int rack) {
             final boolean hasZone = !domains.isUnknown(domains.parent(rack));
