@@ -46,12 +46,18 @@ class RestartTest {
         final ServerSummary summary = Objects.requireNonNull(first.summary());
 
         // when
+        final long hashAfter;
         try (StandaloneServer server = StandaloneServer.launch(withoutTicks());
                 RawClient client = RawClient.ipc(server).open(cluster)) {
-
-            // then
             assertThat(server.clusterId()).isEqualTo(cluster);
-            assertThat(stateHash(client)).isEqualTo(hashBefore).isEqualTo(summary.stateHash());
+            hashAfter = stateHash(client);
+        }
+
+        // then: a start skips chunk IDs, so the state is that of the earlier entries and one more.
+        assertThat(hashBefore).isEqualTo(summary.stateHash());
+        try (Engine engine = new Engine(Limits.small())) {
+            assertThat(JournalReplay.run(directory, engine).entries()).isGreaterThan(summary.commands());
+            assertThat(engine.stateHash()).isEqualTo(hashAfter);
         }
     }
 

@@ -54,6 +54,7 @@ final class ReplicatedStore implements AutoCloseable {
         NEXT_WRITE_BEFORE_COMMIT,
         OVERTAKEN_READ_CACHED,
         TIMEOUT_WITHOUT_FENCING,
+        FENCING_NOT_WAIVED,
         WRITE_WITHOUT_TOKEN,
         REJECTED_READ_MARKED,
         REJECTED_WRITE_MARKED,
@@ -94,9 +95,13 @@ final class ReplicatedStore implements AutoCloseable {
                 new SampleTable(stowage.directory(), is(Mutation.ID_REUSED) ? Mistake.ID_REUSED : Mistake.NONE, POLICY);
         table = new QueuedTable(files, stowage.executor(), Mistake.NONE);
         disks = new SampleDisks(stowage, stowage.executor(), Mistake.NONE);
-        disks.isFenced = !is(Mutation.TIMEOUT_WITHOUT_FENCING);
+        disks.isFenced = !is(Mutation.TIMEOUT_WITHOUT_FENCING) && !is(Mutation.FENCING_NOT_WAIVED);
         final var session = stowage.session();
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, disks).asyncTableChanges(true));
+        final ExtentKeeper.Context context = new ExtentKeeper.Context(session, table, disks).asyncTableChanges(true);
+        if (is(Mutation.TIMEOUT_WITHOUT_FENCING)) {
+            context.withoutFencing();
+        }
+        keeper = ExtentKeeper.connect(context);
         lastId = files.highestId();
         lastGeneration = is(Mutation.COUNTER_RESTARTS_FROM_TABLE)
                 ? table.extents().stream().map(Extent::generation).reduce(0L, Math::max)

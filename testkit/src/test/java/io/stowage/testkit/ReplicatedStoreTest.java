@@ -85,6 +85,7 @@ class ReplicatedStoreTest extends StoreContract<ReplicatedStore> {
             case STALE_SEGMENT_READ, OVERTAKEN_READ_CACHED -> Rule.READ_LATEST;
             case WRITES_OVERLAP_WITH_ONE_TOKEN, WRITES_OVERTAKE, NEXT_WRITE_BEFORE_COMMIT -> Rule.WRITE_ORDER;
             case TIMEOUT_WITHOUT_FENCING -> Rule.LATE_REQUEST;
+            case FENCING_NOT_WAIVED -> Rule.SAFEGUARDS;
             case WRITE_WITHOUT_TOKEN -> Rule.FENCING;
             case REJECTED_READ_MARKED, REJECTED_WRITE_MARKED -> Rule.REJECTED_REQUEST;
             case UNWRITTEN_READ_UNCHECKED -> Rule.UNWRITTEN_READ;

@@ -3,6 +3,7 @@ package io.stowage.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stowage.server.config.Key;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
@@ -74,8 +75,11 @@ class ClusterUpgradeTest {
     @Test
     void shouldStartAtTheNewestLevelWithoutTheThirdMember() {
         try (TestCluster cluster = new TestCluster(directory, MEMBERS, Secrets.NONE)) {
-            cluster.start(0, withNodes(cluster, 0, 1));
-            cluster.start(1, withNodes(cluster, 1, 2));
+            for (int id = 0; id < 2; id++) {
+                final ClusterMemberContext context = withNodes(cluster, id, id + 1);
+                context.config().set(Key.CLUSTER_BOOTSTRAP_NEEDS_ALL, false);
+                cluster.start(id, context);
+            }
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 assertThat(status(client).level()).isEqualTo(FeatureLevel.NEWEST);
                 registerNode(client);

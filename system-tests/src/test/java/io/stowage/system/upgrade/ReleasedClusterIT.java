@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Timeout(1_200)
-class SecureRollingUpgradeIT {
+class ReleasedClusterIT {
     private static final String[] PATIENCE = {"cluster.election-timeout=5s", "session.timeout=20s"};
 
     private final Versions versions = Versions.build();
@@ -51,7 +51,7 @@ class SecureRollingUpgradeIT {
             final String health = Cli.run(
                             "health", "--json", "--dir", members.root().toString())
                     .out();
-            System.out.println(health);
+            assertThat(health).contains("ACCESS_UNPROTECTED", "SAFEGUARD_MISSING");
             finish(members, clients);
         }
     }
