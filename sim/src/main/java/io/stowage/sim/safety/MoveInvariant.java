@@ -197,7 +197,8 @@ final class MoveInvariant {
         final boolean hasOtherLocal =
                 move.siblings.stream().anyMatch(sibling -> oracle.chunk(sibling).node() == move.node);
         if (move.goal == MoveGoal.SPREAD) {
-            require(gain > 0, move, "does not improve the spread");
+            // The gain counts lost segments too, which protect nothing.
+            require(gain > 0 || leavesFatalDomain(move, oracle), move, "does not improve the spread");
             require(
                     fillPercent(move.destination, move.tier, later, 0) <= HIGH_WATER_PERCENT
                             || leavesFatalDomain(move, oracle),
@@ -247,8 +248,11 @@ final class MoveInvariant {
                 .toList();
         final int tolerance = move.tolerance - (move.width - 1 - intact.size());
         return IntStream.rangeClosed(FleetOracle.NODE, FleetOracle.ZONE)
-                .anyMatch(level -> oracle.siblingsInDomain(intact, move.source, level) >= tolerance
-                        && oracle.siblingsInDomain(intact, move.destination, level) < move.tolerance);
+                .anyMatch(level -> {
+                    final int left = oracle.siblingsInDomain(intact, move.source, level);
+                    final int joined = oracle.siblingsInDomain(intact, move.destination, level);
+                    return left >= tolerance && joined < Math.min(left, move.tolerance);
+                });
     }
 
     /** Returns the segments that the preferred zone should hold: a majority, or one of two, if the rule allows that. */
