@@ -39,12 +39,13 @@ class SecureDefaultsIT {
     private Path scratch;
 
     @Test
-    void shouldListenOnLoopbackAndKeepItsDirectoryPrivate() throws IOException {
+    void shouldListenOnLoopbackWithoutSecretsAndKeepItsDirectoryPrivate() throws IOException {
         final Path home = scratch.resolve("server");
         final String port = Integer.toString(FreePorts.inARow(2));
         for (final String host : List.of("localhost", "0.0.0.0", "[::]")) {
+            final Program program = Program.current().with("server.endpoint=" + host + ":" + port);
             try (ServerProcess server =
-                    ServerProcess.serve(Program.current().with("server.endpoint=" + host + ":" + port), home)) {
+                    ServerProcess.start(program, program.arguments("serve", "--insecure", "--dir", home.toString()))) {
                 server.awaitServing();
 
                 assertThat(addresses(server.pid())).as(host).isNotEmpty().allMatch(InetAddress::isLoopbackAddress);
