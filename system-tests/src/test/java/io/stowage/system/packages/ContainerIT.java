@@ -77,7 +77,7 @@ class ContainerIT {
 
     @Test
     void shouldSayThatSharedMemoryIsTooSmall() throws IOException {
-        final String member = " serve --seconds 20 --member 0 -D cluster.members=0=localhost:5710"
+        final String member = " serve --insecure --seconds 20 --member 0 -D cluster.members=0=localhost:5710"
                 + " -D server.cluster-id=2b0f7a52-63a1-4d4e-9a39-6f1f5c1f1d6e";
         // The last has enough for the media driver, but not for the replicated log.
         for (final String arguments : List.of(IMAGE, IMAGE + member, "--shm-size 128m " + IMAGE + member)) {

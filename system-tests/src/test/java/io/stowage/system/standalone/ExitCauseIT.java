@@ -114,7 +114,7 @@ class ExitCauseIT {
                 "cluster.member=0",
                 "server.cluster-id=" + new UUID(1, 2),
                 "cluster.log-term-bytes=1MiB");
-        return ServerProcess.serve(member, data);
+        return ServerProcess.start(member, member.arguments("serve", "--insecure", "--dir", data.toString()));
     }
 
     private ServerProcess awaitStart(final ServerProcess server) {

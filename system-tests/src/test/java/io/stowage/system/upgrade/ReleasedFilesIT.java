@@ -28,7 +28,10 @@ class ReleasedFilesIT {
 
     private static final String CHUNKS = "{\"command\":\"chunks\"}";
 
-    /** Defaults that changed: in version 0.4 for faster failover, in 0.5 for durability. The recorded files do not set these keys. */
+    /**
+     * Defaults that changed: in version 0.4 for faster failover, in 0.5 for durability, and in 0.9 for unknown locations
+     * and lost states. The recorded files do not set these keys.
+     */
     private static final Map<String, String> NEW_DEFAULTS = Map.of(
             "journal.sync",
             "batch",
@@ -37,7 +40,13 @@ class ReleasedFilesIT {
             "cluster.heartbeat-interval",
             "100ms",
             "cluster.candidate-timeout",
-            "100ms");
+            "100ms",
+            "agent.zone",
+            "",
+            "agent.rack",
+            "",
+            "cluster.bootstrap-needs-all",
+            "true");
 
     @TempDir
     private Path scratch;
