@@ -59,8 +59,9 @@ class SnapshotCommandTest {
 
         final long half = end.get("lastPosition").longValue() / 2;
         // A position that could be a time of day draws a hint on standard error.
-        final JsonNode middle = Cli.parse(
-                Cli.run("journal", "replay", directory.toString(), "--to", Long.toString(half), "--json").out());
+        final JsonNode middle =
+                Cli.parse(Cli.run("journal", "replay", directory.toString(), "--to", Long.toString(half), "--json")
+                        .out());
         assertThat(middle.get("position").longValue()).isPositive().isLessThanOrEqualTo(half);
         assertThat(middle.get("snapshotPosition").longValue()).isZero();
         assertThat(middle.get("stateHash")).isNotEqualTo(end.get("stateHash"));

@@ -1,16 +1,14 @@
 package io.stowage.engine.state;
 
-import java.util.TreeSet;
-import java.util.TreeMap;
 import io.stowage.engine.table.RowTable;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**

@@ -3,7 +3,6 @@ package io.stowage.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.stowage.server.config.Key;
 import io.stowage.codecs.MessageHeaderDecoder;
 import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
@@ -13,6 +12,7 @@ import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Limits;
 import io.stowage.faults.ZipFiles;
 import io.stowage.server.cluster.config.ClusterMemberContext;
+import io.stowage.server.config.Key;
 import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.journal.MarkFile;
 import io.stowage.server.replay.JournalReplay;

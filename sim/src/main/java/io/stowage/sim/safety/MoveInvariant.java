@@ -247,12 +247,11 @@ final class MoveInvariant {
                 .filter(id -> oracle.chunk(id).health() != Health.LOST)
                 .toList();
         final int tolerance = move.tolerance - (move.width - 1 - intact.size());
-        return IntStream.rangeClosed(FleetOracle.NODE, FleetOracle.ZONE)
-                .anyMatch(level -> {
-                    final int left = oracle.siblingsInDomain(intact, move.source, level);
-                    final int joined = oracle.siblingsInDomain(intact, move.destination, level);
-                    return left >= tolerance && joined < Math.min(left, move.tolerance);
-                });
+        return IntStream.rangeClosed(FleetOracle.NODE, FleetOracle.ZONE).anyMatch(level -> {
+            final int left = oracle.siblingsInDomain(intact, move.source, level);
+            final int joined = oracle.siblingsInDomain(intact, move.destination, level);
+            return left >= tolerance && joined < Math.min(left, move.tolerance);
+        });
     }
 
     /** Returns the segments that the preferred zone should hold: a majority, or one of two, if the rule allows that. */
