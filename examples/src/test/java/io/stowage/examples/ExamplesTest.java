@@ -125,9 +125,8 @@ class ExamplesTest {
             assertThat(output("manager-2"))
                     .contains("dropped an extent, 2 left")
                     .doesNotContain("got ");
-            assertThat(output("daemon-1")).contains(" is HEALTHY").doesNotContain("Exception");
-            // Each daemon offers the whole of one file system.
-            await("the daemons warn of each other", () -> hasPrinted("daemon-1", "is also offered by process"));
+            // The server divides the file system among the daemons of its cluster, so they have nothing to warn of.
+            assertThat(output("daemon-1")).contains(" is HEALTHY").doesNotContain("Exception", "is also offered");
 
             // when: it restarts with a target of 40, and then a fourth chunk joins
             second.destroy();
@@ -325,14 +324,6 @@ class ExamplesTest {
 
     private String output(final String name) throws IOException {
         return Files.readString(directory.resolve(name));
-    }
-
-    private boolean hasPrinted(final String name, final String text) {
-        try {
-            return output(name).contains(text);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void await(final String what, final BooleanSupplier condition) throws IOException {
