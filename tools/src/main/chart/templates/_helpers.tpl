@@ -98,6 +98,15 @@ securityContext:
   emptyDir: {}
 {{- end }}
 
+{{/* The volume with the files for requests to the API server. */}}
+{{- define "stowage.account" -}}
+- name: account
+  projected:
+    sources:
+      - serviceAccountToken: {path: token}
+      - configMap: {name: kube-root-ca.crt}
+{{- end }}
+
 {{/*
 Process settings as environment variables. The shipped stowage.conf says which keys exist.
 Takes a list of the root context, the name of the value, its content, and the keys that the chart sets.

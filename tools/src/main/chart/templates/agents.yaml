@@ -54,7 +54,7 @@ spec:
           command:
             - sh
             - -c
-            - java -XX:TieredStopAtLevel=1 -cp '/opt/stowage/lib/*' io.stowage.tools.agent.NodeLabels /account "$NODE" "$@" >/tmp/location
+            - java -XX:TieredStopAtLevel=1 -cp '/opt/stowage/lib/*' io.stowage.tools.kubernetes.NodeLabels "$NODE" "$@" >/tmp/location
             - sh
             - {{ quote .Values.agents.zoneLabel }}
             - {{ quote .Values.agents.rackLabel }}
@@ -114,9 +114,5 @@ spec:
         - name: host-etc
           hostPath: {path: /etc, type: Directory}
         {{- end }}
-        - name: account
-          projected:
-            sources:
-              - serviceAccountToken: {path: token}
-              - configMap: {name: kube-root-ca.crt}
+        {{- include "stowage.account" . | nindent 8 }}
 {{- end }}

@@ -56,6 +56,7 @@ spec:
     spec:
       {{- include "stowage.pod" (list . (include "stowage.userId" .)) | nindent 6 }}
       {{- include "stowage.placement" .Values | nindent 6 }}
+      serviceAccountName: {{ $name }}-member
       {{- with .Values.antiAffinityLabel }}
       affinity:
         podAntiAffinity:
@@ -85,6 +86,7 @@ spec:
             - name: RESTORING
               valueFrom:
                 configMapKeyRef: {name: {{ $name }}-restoring, key: restoring, optional: true}
+            - {name: START_RECORD, value: {{ .Release.Namespace }}/{{ $name }}-started}
             - name: STOWAGE_CLUSTER_MEMBER
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
@@ -124,10 +126,19 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/stowage}
             - {name: credentials, mountPath: /etc/stowage, readOnly: true}
+            - {name: account, mountPath: /account, readOnly: true}
             - {name: shm, mountPath: /dev/shm}
             - {name: tmp, mountPath: /tmp}
       volumes:
-        {{- include "stowage.volumes" (list . "member") | nindent 8 }}
+        - name: credentials
+          projected:
+            defaultMode: 0440
+            sources:
+              - secret: {name: {{ $name }}-member}
+              - configMap: {name: {{ $name }}-started, optional: true}
+        {{- include "stowage.account" . | nindent 8 }}
+        - name: tmp
+          emptyDir: {}
         - name: shm
           emptyDir: {medium: Memory}
   volumeClaimTemplates:

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.faults.Subprocess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +86,7 @@ class KubernetesIT {
             step("restore", this::restore);
             step("majority", this::loseMajority);
             load.getOutputStream().close();
+            step("all-volumes", this::loseAllVolumes);
             step("agents", this::runAgents);
             assertThat(credentials()).isEqualTo(credentials);
             step("resize", this::resize);
@@ -114,8 +116,18 @@ class KubernetesIT {
             assertThat(node.refusal("helm template stowage $CHART --set existingSecrets=true,members=5"
                             + " | kubectl apply --dry-run=server -f -"))
                     .contains("updates to statefulset spec");
+            node.await("kubectl exec stowage-0 -- ls /etc/stowage", "started");
             assertThat(node.run("kubectl exec stowage-0 -- ls /etc/stowage").lines())
-                    .containsExactly("ca.crt", "secrets", "stowage.conf", "tls.crt", "tls.key");
+                    .containsExactly("ca.crt", "secrets", "started", "stowage.conf", "tls.crt", "tls.key");
+            final String member = " --as system:serviceaccount:storage:stowage-member";
+            assertThat(node.refusal("kubectl get secret stowage-operator" + member))
+                    .contains("Forbidden");
+            assertThat(node.refusal("kubectl create configmap stowage-restoring" + member))
+                    .contains("forbidden");
+            assertThat(node.refusal(
+                            "kubectl exec stowage-0 -- stowage pool list --dir /tmp --tls-ca /etc/stowage/ca.crt"
+                                    + " --connect tls:stowage-0.stowage.storage.svc.cluster.local:5709"))
+                    .contains("secret");
 
             final String pod = "curl -fsS http://" + addresses(" pod stowage-0");
             assertThat(node.refusal(pod + ":5708/metrics")).contains("404");
@@ -245,6 +257,22 @@ class KubernetesIT {
                     """ + restore)).contains("Do not start the members");
             assertThat(node.run(restore)).contains("Finishing an interrupted restore");
             underWrites(() -> {});
+        }
+
+        /** No disk has registered, so only the ConfigMap tells this from a first start. */
+        private void loseAllVolumes() throws IOException {
+            node.run("kubectl delete {pvc/data-,pod/}stowage-{0,1,2}");
+            for (final String pod : List.of("stowage-0", "stowage-1", "stowage-2")) {
+                node.await("kubectl logs " + pod, "has served before");
+            }
+            assertThat(node.refusal("kubectl exec stowage-0 -- stowage ready --wait 20"))
+                    .contains("has served before");
+
+            node.run(BACKUP.commands("Start afresh"));
+
+            node.awaitMembers(3);
+            assertThat(node.run(stowage("pool list"))).doesNotContain("before-backup");
+            node.run(stowage("pool create before-backup"));
         }
 
         private void runAgents() throws IOException {

@@ -44,6 +44,7 @@ class SystemdServerIT {
         run(String.join("\n", commands));
         assertThat(property("StatusText")).isEqualTo("ready");
         run(STOWAGE + "pool create kept --connect ipc --timeout 300");
+        assertSecondUserIsRefused();
         machines.await(HOST, "sudo find /var/cache/stowage -name 'server-*.aot' | grep .");
         assertThat(run("sudo journalctl -u stowage")).doesNotContain("WARN", "ERROR");
         assertThat(machines.property(HOST, "time-sync.target", "ActiveState"))
@@ -134,6 +135,20 @@ class SystemdServerIT {
         run("sudo kill -KILL " + property("MainPID"));
         machines.await(HOST, "test $(sudo journalctl -u stowage-agent | grep -c 'chunk 4 is HEALTHY') -ge 3");
         assertThat(machines.property(HOST, "stowage-agent", "NRestarts")).isEqualTo("0");
+    }
+
+    private void assertSecondUserIsRefused() throws IOException {
+        for (final String command : List.of(
+                "stowage pool list --timeout 60",
+                "stowage pool list --timeout 60 --connect localhost:5707",
+                "ls /var/lib/stowage",
+                "find /etc/stowage /dev/shm -type f -user stowage ! -name stowage.conf -readable | grep .",
+                "find /etc/stowage /dev/shm -user stowage ! -type l -writable | grep .")) {
+            assertThat(machines.attempt(HOST, command).status()).as(command).isNotZero();
+        }
+        assertThat(run("exec 3<>/dev/tcp/localhost/5707; printf 'GET / HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n' >&3;"
+                        + " head -n 1 <&3"))
+                .contains(" 401 ");
     }
 
     /** Returns the reasons for the values that a probe could not read. */

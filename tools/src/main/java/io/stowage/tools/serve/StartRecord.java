@@ -5,11 +5,14 @@ import io.stowage.codecs.wire.FileErrors;
 import io.stowage.codecs.wire.SmallFiles;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.host.HostDirectory;
+import io.stowage.tools.kubernetes.KubernetesApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -18,6 +21,11 @@ import org.slf4j.LoggerFactory;
  */
 final class StartRecord {
     private static final String NAME = "started";
+
+    /** The Helm chart sets this to NAMESPACE/NAME of the ConfigMap that it mounts as the file, which is read-only. */
+    private static final String CONFIG_MAP_VARIABLE = "START_RECORD";
+
+    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private final @Nullable Path file;
     private final Path data;
@@ -68,8 +76,36 @@ final class StartRecord {
         try {
             DurableFiles.replaceIfChanged(file, cluster + "\n");
         } catch (final IOException e) {
-            LoggerFactory.getLogger(StartRecord.class)
-                    .debug("{} was not written, so only the disks will reveal a lost state", file, e);
+            final String configMap = System.getenv().getOrDefault(CONFIG_MAP_VARIABLE, "");
+            if (configMap.contains("/")) {
+                Thread.ofPlatform().daemon().name("start-record").start(() -> writeConfigMap(configMap, cluster));
+            } else {
+                log().debug("{} was not written, so only the disks will reveal a lost state", file, e);
+            }
         }
+    }
+
+    private static void writeConfigMap(final String configMap, final UUID cluster) {
+        final String[] names = configMap.split("/", 2);
+        try {
+            while (true) {
+                try {
+                    KubernetesApi.setEntry(names[0], names[1], NAME, cluster + "\n");
+                    return;
+                } catch (final IOException e) {
+                    log().warn(
+                                    "the ConfigMap {} was not written, so only the disks would reveal lost volumes; trying again: {}",
+                                    configMap,
+                                    e.toString());
+                    Thread.sleep(RETRY_INTERVAL);
+                }
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static Logger log() {
+        return LoggerFactory.getLogger(StartRecord.class);
     }
 }
