@@ -96,8 +96,9 @@ int ExtentProtocol::Core::pollConnect() {
     }
     const Safeguards safeguards{safeguard(settings.withoutTableIdentity, proof.isEnabled()),
                                 safeguard(settings.withoutTableIdentity || settings.withoutFencing, usesFencing)};
-    const Offer offer = state == State::Connect ? outbox.connect(settings.capabilities, proof.claim(), safeguards, wasConnected)
-                                                : outbox.queryReservations();
+    const Offer offer = state == State::Connect
+                            ? outbox.connect(settings.capabilities, proof.claim(), safeguards, wasConnected, reports.acceptedVersion())
+                            : outbox.queryReservations();
     if (!offer) {
         return 0;
     }

@@ -156,10 +156,11 @@ std::size_t Outbox::roomFor(std::size_t entryLength) const {
     return std::clamp<std::size_t>((length - kOverhead) / entryLength, 2, kMaxEntries);
 }
 
-Offer Outbox::connect(std::uint64_t capabilities, const TableClaim &table, const Safeguards &safeguards, bool reconnects) {
+Offer Outbox::connect(std::uint64_t capabilities, const TableClaim &table, const Safeguards &safeguards, bool reconnects,
+                      std::int64_t acceptedVersion) {
     return send<codecs::ConnectEm>(0, [&](auto &message) {
         put(message, table).capabilities(capabilities).reconnects(flag(reconnects));
-        message.tableIdentity(safeguards.tableIdentity).fencing(safeguards.fencing);
+        message.tableIdentity(safeguards.tableIdentity).fencing(safeguards.fencing).acceptedVersion(acceptedVersion);
     });
 }
 

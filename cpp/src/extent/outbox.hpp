@@ -80,7 +80,8 @@ public:
     /// The same of chunk ids.
     [[nodiscard]] std::size_t maxChunks() const { return roomFor(sizeof(std::uint32_t)); }
 
-    Offer connect(std::uint64_t capabilities, const TableClaim &table, const Safeguards &safeguards, bool reconnects);
+    Offer connect(std::uint64_t capabilities, const TableClaim &table, const Safeguards &safeguards, bool reconnects,
+                  std::int64_t acceptedVersion);
     Offer checkTable(codecs::TableCheck::Value mode, const TableClaim &table);
     Offer reportFindings(const FindingsReport &report, std::uint32_t fromChunk, std::uint32_t toChunk);
     Offer queryReservations();

@@ -823,6 +823,7 @@
     <field name="reconnects" id="7" type="BooleanType" presence="optional" sinceVersion="7" description="This process has connected before, so it has not restarted on another table"/>
     <field name="tableIdentity" id="8" type="Safeguard" sinceVersion="9" description="Only needed without a tableState: WAIVED for a table that deliberately has no identity, which also waives fencing"/>
     <field name="fencing" id="9" type="Safeguard" sinceVersion="9" description="PRESENT if the disks reject a replaced process of this extent manager, or WAIVED"/>
+    <field name="acceptedVersion" id="10" type="int64" presence="optional" sinceVersion="9" description="Version of the last space report that a server accepted from this process. A server that lacks it was rolled back, and waits for all reports"/>
   </sbe:message>
 
   <sbe:message name="RemoveEm" id="51" description="Unregisters an extent manager and deletes its rows, reservations, quotas and minimum shares, in one command">

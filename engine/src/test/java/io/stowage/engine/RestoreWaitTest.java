@@ -3,13 +3,17 @@ package io.stowage.engine;
 import static io.stowage.engine.EngineFixture.EXTENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.BooleanType;
 import io.stowage.codecs.ConfigKey;
+import io.stowage.codecs.ConnectEmEncoder;
 import io.stowage.codecs.MessageHeaderEncoder;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.RaiseChunkIdsEncoder;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.RepositionKind;
 import io.stowage.codecs.ResultCode;
+import io.stowage.codecs.Role;
+import io.stowage.codecs.wire.Blank;
 import io.stowage.engine.EngineFixture.Row;
 import io.stowage.engine.state.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -73,6 +77,32 @@ class RestoreWaitTest {
         fixture.report(2, 2, new Row(1, Provision.THICK, 94, 94 * EXTENT));
         assertThat(reserve()).isEqualTo(ResultCode.OK);
         assertThat(reserve()).isEqualTo(ResultCode.NO_SPACE);
+    }
+
+    private void reconnect(final int em, final long acceptedVersion) {
+        fixture.send(buffer -> {
+            final ConnectEmEncoder message = Blank.message(new ConnectEmEncoder(), buffer, fixture.headerEncoder);
+            fixture.header(message.header(), Role.EXTENT_MANAGER, em, 1);
+            return message.reconnects(BooleanType.TRUE)
+                    .acceptedVersion(acceptedVersion)
+                    .encodedLength();
+        });
+    }
+
+    @Test
+    void shouldWaitForAllReportsIfAnAcceptedOneIsMissing() {
+        fixture.report(1, 2);
+        fixture.report(2, 2);
+        reconnect(1, 2);
+        assertThat(reserve()).as("after an ordinary restart").isEqualTo(ResultCode.OK);
+
+        reconnect(1, 3);
+        fixture.report(1, 4);
+        assertThat(reserve()).as("after a rollback").isEqualTo(ResultCode.NOT_READY);
+
+        reconnect(2, 9);
+        fixture.report(2, 10, new Row(1, Provision.THICK, 95, 95 * EXTENT));
+        assertThat(reserve()).as("the second witness starts no new wait").isEqualTo(ResultCode.NO_SPACE);
     }
 
     @Test

@@ -265,6 +265,7 @@ final class EmConnector {
                 .reconnects(wasConnected ? BooleanType.TRUE : BooleanType.FALSE)
                 .tableIdentity(safeguards.tableIdentity())
                 .fencing(safeguards.fencing())
+                .acceptedVersion(report.acceptedVersion())
                 .tableState(table.state())
                 .tableSender(Integer.toUnsignedLong(table.sender()))
                 .tableId(table.id())

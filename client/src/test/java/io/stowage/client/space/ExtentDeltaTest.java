@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stowage.client.frame.OfferCode;
 import io.stowage.client.scripted.SentFrames;
 import io.stowage.client.space.internal.ReportState;
+import io.stowage.codecs.ConnectEmDecoder;
 import io.stowage.codecs.Priority;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.Reason;
@@ -271,6 +272,23 @@ class ExtentDeltaTest {
                 .isEqualTo(version + 1);
         em.protocol.removeSegments(0, 4, THICK, 1, MIB);
         assertThat(em.report().rows()).isEqualTo(Map.of(new LedgerModel.Key(5, THICK), ONE));
+    }
+
+    @Test
+    void shouldNameTheLastAcceptedReportWhenItReconnects() {
+        em.ready();
+        em.allocateAndReport(THICK, 4, 5);
+        em.protocol.onDisconnected();
+        em.protocol.onConnected(em.sent);
+        em.protocol.poll(em.nowNs);
+
+        final SentFrames.Frame frame = em.sent.take(ConnectEmDecoder.TEMPLATE_ID);
+
+        assertThat(new ConnectEmDecoder()
+                        .wrapAndApplyHeader(frame.buffer(), 0, frame.header())
+                        .acceptedVersion())
+                .isPositive()
+                .isEqualTo(em.ledger.baseVersion());
     }
 
     @Test

@@ -153,7 +153,7 @@ public final class ExtentManagerCommands {
             ems.capabilities(em, ReportedCapabilities.effective(command, cluster, capabilities));
         }
         senders.markSeen(command, em);
-        readiness.onConnect(command.timestampMs());
+        readiness.onConnect(command, em, connect.acceptedVersion());
         if (checksTables()) {
             tableCommands.dropRestoredRecord(em);
         }

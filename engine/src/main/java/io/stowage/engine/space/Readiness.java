@@ -8,6 +8,7 @@ import io.stowage.engine.command.Replies;
 import io.stowage.engine.state.ChunkTable;
 import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ExtentManagerTable;
+import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.RestoreWait;
 import io.stowage.engine.state.Tables;
 import io.stowage.engine.table.Invariant;
@@ -86,11 +87,18 @@ public final class Readiness {
     }
 
     /**
-     * Passes an extent manager's connection on to {@link RestoreWait}, which times the wait for new reports after a
-     * restore.
+     * Passes an extent manager's connection on to {@link RestoreWait}. If this state lacks a report that was accepted,
+     * it counts as restored: the rollback of a machine leaves no other trace.
+     *
+     * @param acceptedVersion the last report that the connecting process knows to be accepted.
      */
-    public void onConnect(final long nowMs) {
-        restoreWait.onContact(nowMs);
+    public void onConnect(final CommandContext command, final int em, final long acceptedVersion) {
+        // A report that is awaited already belongs to a restore that is known.
+        final boolean isReportTrusted = ems.lastVersion(em) != 0 && !ems.isOutdated(em) && !ems.owesReport(em);
+        if (cluster.level() >= FeatureLevel.V0_9 && isReportTrusted && acceptedVersion > ems.lastVersion(em)) {
+            onRestore(command);
+        }
+        restoreWait.onContact(command.timestampMs());
     }
 
     /**
