@@ -124,10 +124,9 @@ class KubernetesIT {
                     .contains("Forbidden");
             assertThat(node.refusal("kubectl create configmap stowage-restoring" + member))
                     .contains("forbidden");
-            assertThat(node.refusal(
-                            "kubectl exec stowage-0 -- stowage pool list --dir /tmp --tls-ca /etc/stowage/ca.crt"
-                                    + " --connect tls:stowage-0.stowage.storage.svc.cluster.local:5709"))
-                    .contains("secret");
+            assertThat(node.refusal("curl -fsSk https://" + addresses(" pod " + node.leader()) + ":5709/v1/pools"))
+                    .as("a user without a credential")
+                    .contains("401");
 
             final String pod = "curl -fsS http://" + addresses(" pod stowage-0");
             assertThat(node.refusal(pod + ":5708/metrics")).contains("404");

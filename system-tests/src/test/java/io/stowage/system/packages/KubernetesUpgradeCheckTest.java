@@ -31,8 +31,10 @@ class KubernetesUpgradeCheckTest {
                             "Pod pods",
                             "Secret secrets",
                             "Service services",
+                            "ServiceAccount serviceaccounts",
                             "PersistentVolumeClaim persistentvolumeclaims"),
             "apps/v1", List.of("StatefulSet statefulsets"),
+            "rbac.authorization.k8s.io/v1", List.of("Role roles", "RoleBinding rolebindings"),
             "policy/v1", List.of("PodDisruptionBudget poddisruptionbudgets"),
             "networking.k8s.io/v1", List.of("NetworkPolicy networkpolicies"));
 
@@ -94,7 +96,7 @@ class KubernetesUpgradeCheckTest {
         objects.put("/api", "{'versions':['v1']}");
         objects.put(
                 "/apis",
-                Stream.of("apps", "policy", "networking.k8s.io")
+                Stream.of("apps", "policy", "networking.k8s.io", "rbac.authorization.k8s.io")
                         .map("{'name':'%1$s','versions':[{'groupVersion':'%1$s/v1','version':'v1'}]}"::formatted)
                         .collect(Collectors.joining(",", "{'groups':[", "]}")));
         KINDS.forEach((version, kinds) -> objects.put(
