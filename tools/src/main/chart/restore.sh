@@ -55,8 +55,9 @@ prepare() {
   pod/*) ;;
   afresh=*)
     # An imported state grants nothing until its extent managers have reported.
-    tr , '\n' <<<"${source#afresh=}" | sed 's/.*/{"command":"connectEm","em":&}/' |
-      kubectl exec -i "$worker" -- sh -ec "cat >$work/afresh.jsonl; stowage import $work/afresh.jsonl --cluster $cluster --dir $from >/dev/null"
+    # The image has no cat, so the commands are an argument.
+    kubectl exec "$worker" -- sh -ec "echo \"\$1\" >$work/afresh.jsonl; stowage import $work/afresh.jsonl --cluster $cluster --dir $from >/dev/null" \
+      sh "$(tr , '\n' <<<"${source#afresh=}" | sed 's/.*/{"command":"connectEm","em":&}/')"
     ;;
   *) COPYFILE_DISABLE=1 tar -czf - -C "$source" . | kubectl exec -i "$worker" -- tar -xzf - -C "$from" ;;
   esac

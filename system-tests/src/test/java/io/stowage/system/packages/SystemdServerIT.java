@@ -109,7 +109,7 @@ class SystemdServerIT {
         run("echo 'trial.enabled = true' | sudo tee -a /etc/stowage/stowage.conf; sudo systemctl reload stowage-agent");
         machines.awaitReady(HOST, "stowage-agent");
         assertThat(run("sudo cat /var/lib/stowage/agent.json")).doesNotContain("/var/tmp");
-        machines.await(HOST, STOWAGE + "chunk show 1 --json | grep '\"latencyMicros\":[1-9].*\"linkMegabits\":[1-9]'");
+        machines.await(HOST, STOWAGE + "chunk show 1 --json --timeout 300 | grep '\"latencyMicros\":[1-9].*\"linkMegabits\":[1-9]'");
 
         final String probe = "probe --json --timeout 60 --latency /var/lib/stowage";
         run("""
@@ -126,7 +126,7 @@ class SystemdServerIT {
                 sudo systemctl reload stowage-agent""");
         machines.await(
                 HOST,
-                STOWAGE + "chunk show 4 --json | grep '\"health\":\"HEALTHY\"'; ls -A -I lost+found /data | grep .");
+                STOWAGE + "chunk show 4 --json --timeout 300 | grep '\"health\":\"HEALTHY\"'; ls -A -I lost+found /data | grep .");
 
         run("sudo systemctl stop stowage");
         machines.await(HOST, "systemctl show stowage-agent | grep '^StatusText=waiting for'");
