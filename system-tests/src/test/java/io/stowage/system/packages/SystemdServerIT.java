@@ -44,9 +44,9 @@ class SystemdServerIT {
         run(String.join("\n", commands));
         assertThat(property("StatusText")).isEqualTo("ready");
         run(STOWAGE + "pool create kept --connect ipc --timeout 300");
-        assertSecondUserIsRefused();
         machines.await(HOST, "sudo find /var/cache/stowage -name 'server-*.aot' | grep .");
         assertThat(run("sudo journalctl -u stowage")).doesNotContain("WARN", "ERROR");
+        assertSecondUserIsRefused();
         assertThat(machines.property(HOST, "time-sync.target", "ActiveState"))
                 .as("only a time service may declare the clock synchronised")
                 .isEqualTo("inactive");
