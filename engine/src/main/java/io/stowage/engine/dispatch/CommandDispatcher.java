@@ -404,9 +404,6 @@ public final class CommandDispatcher {
     private void raiseLevel(final CommandContext command) {
         final int before = tables.cluster.level();
         clusterCommands.raiseLevel(command);
-        if (before < FeatureLevel.V0_9 && tables.cluster.level() >= FeatureLevel.V0_9) {
-            topology.reassume(command);
-        }
         if (before < FeatureLevel.V0_3 && tables.cluster.level() >= FeatureLevel.V0_3) {
             widths.begin(tables.chunks, tables.spaceRows, tables.reservations);
             candidates.invalidate();
@@ -424,9 +421,8 @@ public final class CommandDispatcher {
             firstReport.begin();
         }
         if (before < FeatureLevel.V0_9 && tables.cluster.level() >= FeatureLevel.V0_9) {
+            topology.reassume(command);
             readiness.onLevel9(command.timestampMs());
-        }
-        if (before < FeatureLevel.V0_9 && tables.cluster.level() >= FeatureLevel.V0_9) {
             extentManagerCommands.exemptFromKeys();
         }
         if (before < FeatureLevel.V0_4) {
