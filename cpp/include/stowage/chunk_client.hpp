@@ -30,7 +30,7 @@ struct Registration {
     std::string nodeName;                ///< For people.
     std::string ip;                      ///< Data IP of the node, and what it is known by.
     std::string zone;                    ///< Where the node stands; empty: not known.
-    std::string rack;                    ///< Where it stands in the zone; empty: not known.
+    std::string rack;                    ///< Its rack within the zone; empty: not known.
     std::string brick;                   ///< Chassis in the rack; empty: none.
     std::uint16_t port = 0;              ///< What the chunk is known by on its node.
     std::string pool;                    ///< Storage pool; empty: the default one.

@@ -165,7 +165,7 @@ public final class TopologyOrder {
         }
     }
 
-    /** Returns whether the chunk at a position is on a node that could stand in another zone or rack. */
+    /** Returns whether the chunk at a position is on a node that could be in another zone or rack. */
     public boolean isUnlocated(final int position) {
         return nodes.isUnlocated(nodeAt(position));
     }

@@ -147,7 +147,7 @@ final class Region {
         excludeDisjoint(start, end);
     }
 
-    /** Excludes the chunks on nodes that could stand in another zone or rack. */
+    /** Excludes the chunks on nodes that could be in another zone or rack. */
     void excludeUnlocated(final TopologyOrder order) {
         for (int range = 0; range < order.unlocatedRanges(); range++) {
             exclude(order.unlocatedStart(range), order.unlocatedEnd(range));

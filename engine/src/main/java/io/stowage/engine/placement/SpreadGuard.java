@@ -17,7 +17,7 @@ import io.stowage.engine.table.RowTable;
  * segments fit elsewhere. It guards the largest kind of domain for which they do, and comes before all preferences.
  * Unlike the survival rule ({@link DomainLimit}), it never refuses a request. It applies from feature level 9.
  *
- * <p>An unlocated node could stand in any zone or rack. At those levels it is closed too, and a segment that it already
+ * <p>An unlocated node could be in any zone or rack. At those levels it is closed too, and a segment that it already
  * holds counts against every domain.
  *
  * <p>It searches for free space only once a domain holds as many segments as the extent can lose, which few placements

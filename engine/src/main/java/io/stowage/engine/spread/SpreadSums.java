@@ -107,7 +107,7 @@ public final class SpreadSums {
         }
     }
 
-    /** {@return the number of nodes that hold some of the data, and could stand in another zone or rack} */
+    /** {@return the number of nodes that hold some of the data, and could be in another zone or rack} */
     public int unlocatedNodes() {
         return unlocatedNodes;
     }

@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Keeps an unknown zone or rack from counting as a failure domain, from feature level 9 on. Such a node counts as part
- * of a known domain of its pool: the one with the oldest node, among those where it could stand. If there are several,
+ * of a known domain of its pool: the one with the oldest node, among those where it could be. If there are several,
  * that may be the wrong one, and the node is <i>unlocated</i>. A pool without any known domain stays as it is.
  *
  * <p>The result is derived from the tables, and is read through {@link NodeTable#zone} and its neighbours.
@@ -152,7 +152,7 @@ public final class AssumedLocations {
         }
     }
 
-    /** Returns whether a node with chunks could stand in a zone, rack or brick that its own location does not name. */
+    /** Returns whether a node with chunks could be in a zone, rack or brick that its own location does not name. */
     public boolean mayBeIn(final int node, final int domain) {
         if (cluster.level() < FeatureLevel.V0_9 || nodes.chunks(node) == 0) {
             return false;

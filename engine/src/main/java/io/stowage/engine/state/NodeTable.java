@@ -187,7 +187,7 @@ public final class NodeTable extends RowTable {
         return assumptionState(row) == 0 ? statedBrick(row) : assumptions[row * ASSUMPTION_STRIDE + DomainTable.BRICK];
     }
 
-    /** Returns whether the node could stand in another zone or rack of its pool than the one in which it counts. */
+    /** Returns whether the node could be in another zone or rack of its pool than the one in which it counts. */
     public boolean isUnlocated(final int row) {
         return assumptionState(row) == IN_DOUBT;
     }

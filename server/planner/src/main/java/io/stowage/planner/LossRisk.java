@@ -173,7 +173,7 @@ record LossRisk(
                 .toList();
     }
 
-    /** A node without a location could stand in any domain, so spread over the named ones proves nothing. */
+    /** A node without a location could be in any domain, so spread over the named ones proves nothing. */
     private static boolean isPartlyUnknown(final List<NodeRow> nodes, final Function<NodeRow, String> name) {
         return nodes.stream()
                         .map(node -> name.apply(node).equals(TopologyResolver.DEFAULT_DOMAIN))

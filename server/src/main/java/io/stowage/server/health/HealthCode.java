@@ -75,12 +75,12 @@ public enum HealthCode {
             Level.WARN),
 
     CLIENT_CERTIFICATE_EXPIRES(
-            "The certificate of a client that was connected to the leader in the last two minutes expires within ten days. Up to 16 clients are named. Or, within the last day, an extent manager from before that level has sent an HTTPS command without the [key that makes a retry safe](../coding/https.md#retries-and-idempotency).",
+            "The certificate of a client that was connected to the leader in the last two minutes expires within ten days. Up to 16 clients are named.",
             "run 'stowage init --renew-certificates', and copy each client.crt to its machine; a running client loads it when it next connects, at expiry or after a restart",
             Level.WARN),
 
     CLIENT_OUTDATED(
-            "A client older than 0.8 is connected to the server or leader. The feature level stays below 9, which would refuse it. Up to 16 clients are named.",
+            "A client older than 0.8 is connected to the server or leader. The feature level stays below 9, which would refuse it. Up to 16 clients are named. Or, within the last day, an extent manager from before feature level 9 has sent an HTTPS command without the [key that makes a retry safe](../coding/https.md#retries-and-idempotency).",
             "install this version on the client's machine, or rebuild its program with this SDK; docs/operating/upgrade.md has the steps",
             Level.WARN),
 

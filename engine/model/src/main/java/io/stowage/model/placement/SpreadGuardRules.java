@@ -68,7 +68,7 @@ public record SpreadGuardRules(Cluster cluster, Request request, int dataSegment
 
     /**
      * Returns whether a chunk can take a segment beside those {@code placed}. An unlocated node could
-     * stand in any rack, so it is never safe, and its segments count against every rack and zone.
+     * be in any rack, so it is never safe, and its segments count against every rack and zone.
      */
     private boolean isSafe(final Chunk chunk, final List<Integer> placed, final Level level) {
         final List<Integer> intact = intact(placed);
