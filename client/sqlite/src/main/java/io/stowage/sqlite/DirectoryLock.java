@@ -51,7 +51,7 @@ final class DirectoryLock implements AutoCloseable {
                     : failure;
         }
         final String pid = Files.exists(ownerFile) ? recordedOwner().split(" ", -1)[0] : PID;
-        if (!pid.equals(PID) && hasLockFileOpen(pid)) {
+        if (!isThisProcess(pid) && hasLockFileOpen(pid)) {
             throw new SQLException("it is already open in process " + pid);
         }
     }
@@ -63,6 +63,11 @@ final class DirectoryLock implements AutoCloseable {
         } catch (final IOException failure) {
             throw LogSpace.lacking(FileErrors.describe(failure), failure);
         }
+    }
+
+    /** Threads take their IDs from the same range, and each has an entry in {@code /proc} with this process's files. */
+    private static boolean isThisProcess(final String pid) {
+        return pid.equals(PID) || new File("/proc/self/task", pid).exists();
     }
 
     private boolean hasLockFileOpen(final String pid) {
