@@ -32,7 +32,8 @@ class KubernetesIT {
     private static final String UPGRADE = "helm upgrade stowage $CHART --reset-then-reuse-values";
 
     /** Helm 4's own wait can end early, and then reports an error. */
-    private static final String UNINSTALL = "helm uninstall stowage --cascade foreground; kubectl wait --for delete statefulset/stowage --timeout 5m";
+    private static final String UNINSTALL =
+            "helm uninstall stowage --cascade foreground; kubectl wait --for delete statefulset/stowage --timeout 5m";
 
     private static final String SECRETS = " secret -l app.kubernetes.io/component=credentials";
 

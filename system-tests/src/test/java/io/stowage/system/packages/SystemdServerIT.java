@@ -61,6 +61,8 @@ class SystemdServerIT {
         machines.await(HOST, "systemctl show stowage | grep -x NRestarts=1");
         assertServesItsData();
 
+        // The server accepts remote clients, so the agent needs an address at which they can reach it.
+        run("sudo ip route add default dev host0");
         run("echo 'agent.chunks = 3' | sudo tee -a /etc/stowage/stowage.conf");
         run("sudo systemctl enable --now stowage-agent; sudo apt remove -y stowage");
         assertThat(run("pgrep -au stowage || true; find /dev/shm -user stowage -prune"))
@@ -109,7 +111,9 @@ class SystemdServerIT {
         run("echo 'trial.enabled = true' | sudo tee -a /etc/stowage/stowage.conf; sudo systemctl reload stowage-agent");
         machines.awaitReady(HOST, "stowage-agent");
         assertThat(run("sudo cat /var/lib/stowage/agent.json")).doesNotContain("/var/tmp");
-        machines.await(HOST, STOWAGE + "chunk show 1 --json --timeout 300 | grep '\"latencyMicros\":[1-9].*\"linkMegabits\":[1-9]'");
+        machines.await(
+                HOST,
+                STOWAGE + "chunk show 1 --json --timeout 300 | grep '\"latencyMicros\":[1-9].*\"linkMegabits\":[1-9]'");
 
         final String probe = "probe --json --timeout 60 --latency /var/lib/stowage";
         run("""
@@ -126,7 +130,8 @@ class SystemdServerIT {
                 sudo systemctl reload stowage-agent""");
         machines.await(
                 HOST,
-                STOWAGE + "chunk show 4 --json --timeout 300 | grep '\"health\":\"HEALTHY\"'; ls -A -I lost+found /data | grep .");
+                STOWAGE
+                        + "chunk show 4 --json --timeout 300 | grep '\"health\":\"HEALTHY\"'; ls -A -I lost+found /data | grep .");
 
         run("sudo systemctl stop stowage");
         machines.await(HOST, "systemctl show stowage-agent | grep '^StatusText=waiting for'");
