@@ -1,4 +1,5 @@
 # Three Stowage members with TLS on one machine. Create ./files first, as docs/operating/containers.md describes.
+# Each member records its first start there, so that it does not take lost volumes for a new cluster.
 x-member: &member
   image: localhost/stowage:@VERSION@
   command: serve --config-dir /etc/stowage
@@ -24,7 +25,7 @@ services:
     hostname: stowage-0
     ports: ["127.0.0.1:5709:5709"]
     volumes:
-      - ./files/member-0:/etc/stowage:ro,z
+      - ./files/member-0:/etc/stowage:z
       - stowage-0:/var/lib/stowage
   stowage-1:
     <<: *member
@@ -32,7 +33,7 @@ services:
     hostname: stowage-1
     ports: ["127.0.0.1:5719:5709"]
     volumes:
-      - ./files/member-1:/etc/stowage:ro,z
+      - ./files/member-1:/etc/stowage:z
       - stowage-1:/var/lib/stowage
   stowage-2:
     <<: *member
@@ -40,7 +41,7 @@ services:
     hostname: stowage-2
     ports: ["127.0.0.1:5729:5709"]
     volumes:
-      - ./files/member-2:/etc/stowage:ro,z
+      - ./files/member-2:/etc/stowage:z
       - stowage-2:/var/lib/stowage
 
 volumes:

@@ -1,5 +1,6 @@
 package io.stowage.system.packages;
 
+import io.stowage.faults.Subprocess.Result;
 import static io.stowage.system.packages.PodmanHost.IMAGE;
 import static io.stowage.system.packages.PodmanHost.MEMORY_LIMIT_BYTES;
 import static io.stowage.system.packages.PodmanHost.manual;
@@ -57,10 +58,22 @@ class ComposeIT {
                     assertThat(host.inspect(member, "State.ExitCode")).isEqualTo("143");
                     assertThat(host.log(member)).doesNotContain("did not finish", "fetch");
                 }
+                loseAllVolumes(host);
             } finally {
                 load.getOutputStream().close();
             }
         }
+    }
+
+    /** Only the members' configuration distinguishes this from a first start. */
+    private static void loseAllVolumes(final PodmanHost host) throws IOException {
+        host.run("podman rm load -f -t 0; podman-compose down -v; podman-compose up -d");
+
+        final Result ready =
+                host.shell("podman exec stowage-0 stowage ready --wait 30").run();
+
+        assertThat(ready.status()).as(ready.out()).isNotZero();
+        assertThat(ready.out()).contains("has served before");
     }
 
     /** Deletes a member's container and volume under load, and creates them again. */

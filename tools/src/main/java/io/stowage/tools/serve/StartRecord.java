@@ -94,7 +94,8 @@ final class StartRecord {
                     return;
                 } catch (final IOException e) {
                     log().warn(
-                                    "the ConfigMap {} was not written, so only the disks would reveal lost volumes; trying again: {}",
+                                    "the ConfigMap {} was not written, so only the disks would reveal lost volumes; check the members' role"
+                                            + " and their access to the API server; trying again: {}",
                                     configMap,
                                     e.toString());
                     Thread.sleep(RETRY_INTERVAL);
