@@ -90,7 +90,7 @@ final class SeedRuns {
     private void runSeed(final long seed) {
         try {
             finished.add(simulation.apply(seed));
-        } catch (final RuntimeException defect) {
+        } catch (final RuntimeException | Error defect) {
             error.compareAndSet(
                     null,
                     new ToolException(
