@@ -56,7 +56,9 @@ prepare() {
   afresh=*)
     # An imported state grants nothing until its extent managers have reported.
     # The image has no cat, so the commands are an argument.
-    kubectl exec "$worker" -- sh -ec "echo \"\$1\" >$work/afresh.jsonl; stowage import $work/afresh.jsonl --cluster $cluster --dir $from >/dev/null" \
+    # A new single server allows more extent managers than a member, which would then have to restart.
+    kubectl exec "$worker" -- sh -ec "echo \"\$1\" >$work/afresh.jsonl; export STOWAGE_LIMITS_EXTENT_MANAGERS=\${STOWAGE_LIMITS_EXTENT_MANAGERS:-128}
+      stowage import $work/afresh.jsonl --cluster $cluster --dir $from >/dev/null" \
       sh "$(tr , '\n' <<<"${source#afresh=}" | sed 's/.*/{"command":"connectEm","em":&}/')"
     ;;
   *) COPYFILE_DISABLE=1 tar -czf - -C "$source" . | kubectl exec -i "$worker" -- tar -xzf - -C "$from" ;;
