@@ -1,8 +1,10 @@
 package io.stowage.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stowage.common.text.OutputStyle;
+import io.stowage.planner.inventory.Disk;
 import io.stowage.planner.inventory.Hints;
 import io.stowage.planner.inventory.Inventories;
 import io.stowage.planner.inventory.Inventory;
@@ -10,13 +12,17 @@ import io.stowage.planner.inventory.PastedInventory;
 import io.stowage.planner.inventory.Redundancy;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -46,6 +52,9 @@ class KnownVerdictsTest {
              2    hdd  0.48828   1.00000  500 GiB  6.0 GiB  4.0 GiB   0 B  2.0 GiB  494 GiB  1.20  1.12   65      up          osd.2
                                    TOTAL  1.5 TiB   16 GiB   12 GiB   0 B  4.1 GiB  1.4 TiB  1.07
             """;
+
+    @TempDir
+    private Path directory;
 
     @Test
     void shouldNotPromiseARebuildThatOneDiskDoesNotGet() {
@@ -161,6 +170,76 @@ class KnownVerdictsTest {
             assertThat(pool.get("roomDays").longValue())
                     .isEqualTo(pool.at("/after/newBytes").longValue() / replicas / GIB);
         }
+    }
+
+    @Test
+    void shouldCountTheListedShardsOfSeaweedOnce() throws IOException {
+        final Inventory inventory = PastedInventory.read(listing("weed-4.18-shards.listing"));
+
+        assertThat(inventory.disks().stream().mapToLong(Disk::usedBytes).sum()).isEqualTo(14 << 20);
+        assertThat(lostForGood(inventory, "127.0.0.11:18081")).isEqualTo("NONE");
+        assertThat(lostForGood(inventory, "127.0.0.11:18081,127.0.0.12:18082")).isNotEqualTo("NONE");
+    }
+
+    @Test
+    void shouldNotAssumeTheReplicationOfAShortSeaweedListing() throws IOException {
+        final String listing = listing("weed-4.18-short.listing");
+
+        assertThatThrownBy(() -> PastedInventory.read(listing))
+                .hasMessageContainingAll("no 'volume' lines", "--redundancy");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', POSSIBLE", "plugin=shec, POSSIBLE", "plugin=isa, NONE"})
+    void shouldNotTakeACephCodeForReedSolomonWithoutItsProfile(final String profile, final String expected) {
+        final String table = IntStream.rangeClosed(1, 12)
+                .mapToObj(node -> "n" + node + ",4 TiB,1 TiB\n")
+                .collect(Collectors.joining("", "node,size,used\n", ""));
+        final String pool = "pool 2 'data' erasure profile wide size 7 min_size 5 crush_rule 1 stripe_width 16384\n";
+
+        assertThat(lostForGood(read(table, pool + profile), "n1,n2,n3")).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldReadASizeThatIsGivenInTwoUnits() {
+        final String table = "| Node | Capacity |\n| --- | --- |\n| a | 500 GB / 466 GiB |\n| b | 1 TB / %d GiB |\n";
+
+        assertThat(PastedInventory.read(table.formatted(932)).disks())
+                .extracting(Disk::capacityBytes)
+                .containsExactly(500_000_000_000L, 1_000_000_000_000L);
+        assertThatThrownBy(() -> PastedInventory.read(table.formatted(500))).hasMessageContaining("is not a size");
+    }
+
+    @Test
+    void shouldRefuseASecondTableOfFailedNodes() {
+        assertThatThrownBy(() -> PastedInventory.read("""
+                        ==== HEALTHY NODES ====
+                        ID    Hostname  Address          Tags  Zone  Capacity
+                        01aa  a         192.0.2.1:3901   []    one   500.0 GB
+
+                        ==== FAILED NODES ====
+                        ID    Hostname  Tags  Zone   Capacity  Last seen
+                        03cc  c         []    three  500.0 GB  2 minutes ago
+                        """)).hasMessageContainingAll("line 6", "a second table");
+    }
+
+    private Inventory read(final String listing, final String second) {
+        try {
+            final Path file = Files.writeString(directory.resolve("second"), second);
+            return Inventories.read(List.of(Path.of("-"), file), new StringReader(listing), new Hints());
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String listing(final String name) throws IOException {
+        return Files.readString(Path.of("src/test/resources/inventories", name));
+    }
+
+    private static String lostForGood(final Inventory inventory, final String what) {
+        return json(lose(inventory, what))
+                .at("/whatIf/pools/0/loss/lostForGood")
+                .stringValue();
     }
 
     private static WhatIfPage lose(final Inventory inventory, final String what) {

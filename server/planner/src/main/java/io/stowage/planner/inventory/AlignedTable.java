@@ -54,6 +54,13 @@ final class AlignedTable {
                                 && !NO_ROW.matcher(line.text()).matches()))
                 .toList();
         file.checkEntryLimit(table.size());
+        for (final InventoryFile.Line line : table) {
+            if (!words(line.text()).equals(words(header.text())) && isHeader(line.text(), columnOf)) {
+                throw file.fault(
+                        line.number(),
+                        "a second table with other columns begins here; write one table, with a column 'state' for the nodes that are down");
+            }
+        }
         final List<List<String>> cells = cells(table.stream()
                 .map(line -> BEFORE_UNIT.matcher(line.text()).replaceAll(JOINT))
                 .toList());

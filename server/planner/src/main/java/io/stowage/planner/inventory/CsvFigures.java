@@ -28,6 +28,12 @@ final class CsvFigures {
     private static final Pattern DECIMALS_OR_THOUSANDS = Pattern.compile("[1-9]\\d{0,2}([.,])\\d{3}");
     private static final Pattern DECIMALS = Pattern.compile("\\d+([.,])(?:\\d{1,2}|\\d{4,})");
 
+    /** Matches a size that may be repeated in another unit, as in {@code 500 GB / 466 GiB} or {@code 1 TB (932 GiB)}. */
+    private static final Pattern TWO_UNITS =
+            Pattern.compile("(?i)([\\d.,]++\\h*+[kmgtp]b)\\h*+[/(=]\\h*+([\\d.,]++\\h*+[kmgtp]ib)\\)?");
+
+    private static final double ROUNDING_OF_TWO_DIGITS = 0.02;
+
     private static final Pattern PLAIN_SIZE = Pattern.compile("(?i)\\d[\\d.,'\\h]*+(?:[kmgtp]i?[bo]?)?");
 
     /** Matches a size followed by a description, as in {@code 4TB NVMe SSD}. */
@@ -98,8 +104,21 @@ final class CsvFigures {
             return UsageCell.parse(undecorated(row, column), column).amount();
         }
         final String size = sizeText(row);
+        final Matcher twoUnits = TWO_UNITS.matcher(size);
+        if (twoUnits.matches() && areEqual(twoUnits.group(1), twoUnits.group(2))) {
+            return twoUnits.group(1);
+        }
         final Matcher described = DESCRIBED.matcher(size);
         return described.matches() && !isSignificant(described.group(2)) ? described.group(1) : size;
+    }
+
+    private static boolean areEqual(final String decimalSize, final String binarySize) {
+        try {
+            final double bytes = (double) Quantity.SIZE.read(decimalSize);
+            return Math.abs(Quantity.SIZE.read(binarySize) - bytes) <= bytes * ROUNDING_OF_TWO_DIGITS;
+        } catch (final IllegalArgumentException notASize) {
+            return false;
+        }
     }
 
     private static boolean isSignificant(final String description) {

@@ -163,7 +163,7 @@ record InventoryFile(String name, String text, List<JsonNode> json) {
     private static ToolException tooLarge(final String name, final int limit) {
         return new ToolException(name + ": " + (limit < MAX_CHARACTERS ? "with the files before it, " : "")
                 + "it is larger than " + MAX_MIB + " MiB, the most that is read; "
-                + "save JSON without indentation, or SeaweedFS's list with 'volume.list -v 4'");
+                + "save JSON without indentation, or SeaweedFS's list with 'volume.list -v 4' and add --redundancy");
     }
 
     private static List<JsonNode> documents(final String name, final String written) {

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the replicas and shards of SeaweedFS's volumes. A server that is down is not listed, so missing copies are its only trace. */
 final class SeaweedCopies {
@@ -21,6 +22,8 @@ final class SeaweedCopies {
     private static final Pattern DELETED = Pattern.compile("(?i)deleted_?byte_?count: ?(\\d{1,18})");
     private static final Pattern PLACEMENT = Pattern.compile("(?i)replica_?placement: ?(\\d{1,3})\\b");
     private static final Pattern SHARD_LIST = Pattern.compile("shards: ?\\[([\\d ]*+)]");
+    private static final Pattern SHARD_TOTAL = Pattern.compile("] total:(\\d{1,4}(?:\\.\\d\\d)?) (B|[KMGT]iB)");
+    private static final double HALF_LAST_DIGIT = 0.005;
     private static final Pattern SHARD = Pattern.compile("\\d{1,2}");
 
     private final Map<Long, Copies> volumes = new TreeMap<>();
@@ -61,7 +64,17 @@ final class SeaweedCopies {
         return size;
     }
 
-    /** Records the shards listed on an EC volume's line, and returns their number. Their size is not listed. */
+    /** Returns the rounded size of the shards on an EC volume's line, or null if this version does not list all sizes. */
+    static @Nullable Range shardBytes(final String line) {
+        final Matcher total = SHARD_TOTAL.matcher(line);
+        if (!total.find() || line.contains(":?")) {
+            return null;
+        }
+        final double unit = Math.pow(1_024, "BKMGT".indexOf(total.group(2).charAt(0)));
+        return Range.around(Double.parseDouble(total.group(1)) * unit, unit * HALF_LAST_DIGIT);
+    }
+
+    /** Records the shards listed on an EC volume's line, and returns their number. */
     int addShards(final String line, final Holder disk, final long slotBytes) {
         final Matcher list = SHARD_LIST.matcher(line);
         if (!list.find()) {
@@ -69,12 +82,17 @@ final class SeaweedCopies {
         }
         builder.statedRedundancy().add(disk.type, new Redundancy(DATA_SHARDS, SHARDS));
         final Copies copies = copiesOf(line);
-        copies.mostBytes = Math.max(copies.mostBytes, slotBytes);
         final List<Integer> indexes = SHARD.matcher(list.group(1))
                 .results()
                 .map(shard -> Integer.valueOf(shard.group()))
                 .distinct()
                 .toList();
+        final Range bytes = shardBytes(line);
+        copies.mostBytes = Math.max(
+                copies.mostBytes,
+                bytes == null || indexes.isEmpty()
+                        ? slotBytes
+                        : Math.round(bytes.high() / indexes.size() * DATA_SHARDS));
         indexes.forEach(index ->
                 copies.shards.computeIfAbsent(index, first -> new ArrayList<>()).add(disk));
         return indexes.size();

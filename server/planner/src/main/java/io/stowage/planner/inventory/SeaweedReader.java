@@ -48,6 +48,11 @@ final class SeaweedReader implements SystemReader {
             throw files.getFirst()
                     .fault("it has no 'Disk' lines; run 'volume.list' without -v, and save the whole output");
         }
+        if (hints.redundancy() == null && !listing.hasVolumeLines && listing.hasData) {
+            throw files.getFirst()
+                    .fault("it has no 'volume' lines, which state the replication; run 'volume.list' without -v, or"
+                            + " add --redundancy with the fewest copies that a volume has");
+        }
         // Volume servers that differ only in their port fail together.
         final Map<String, Set<String>> serversOfHost = listing.disks.stream()
                 .map(disk -> disk.place().node())
@@ -82,6 +87,8 @@ final class SeaweedReader implements SystemReader {
         private final long localVolumes;
         private final long freeSlots;
         private long shardCount;
+        private boolean hasShardsOfUnknownSize;
+        private Range shardBytes = Range.ZERO;
         private boolean listsVolumes;
         private long listedBytes;
         private double unwritableBytes;
@@ -103,25 +110,41 @@ final class SeaweedReader implements SystemReader {
         /**
          * Estimates the volume slots (SeaweedFS's unit of disk space) used by erasure-coded shards, which the printed
          * totals omit: the slots that are neither free nor volumes, or the equivalent of the listed shards if that is
-         * more. Returns 0 if the disk lists volumes but no shards.
+         * more. Returns 0 if the disk lists volumes but no shards, or the size of each shard.
          */
         double shardSlots() {
-            return shardCount == 0 && listsVolumes
+            return (shardCount == 0 ? listsVolumes : !hasShardsOfUnknownSize)
                     ? 0
                     : Math.max(
                             (double) (maxSlots - localVolumes - freeSlots),
                             (double) shardCount / SeaweedCopies.DATA_SHARDS);
         }
 
+        void addShards(final int count, final @Nullable Range bytes) {
+            shardCount += count;
+            hasShardsOfUnknownSize |= bytes == null;
+            shardBytes = bytes == null ? shardBytes : shardBytes.plus(bytes);
+        }
+
+        /** Returns the part of a disk's total that its shards explain. The totals of older versions omit them. */
+        long shardBytesIn(final long totalBytes) {
+            final long rest = totalBytes - listedBytes;
+            return !hasShardsOfUnknownSize && shardBytes.overlaps(Range.around((double) rest, 0)) && rest > 0
+                    ? rest
+                    : 0;
+        }
+
         /**
          * Builds the disk with its estimated size and usage. Its free space is the free volume slots plus the unused
          * part of the writable volumes.
          *
-         * @param volumeBytes the total size of its volumes; if unknown, they count as full.
+         * @param totalBytes its printed total; if unknown, its volumes count as full.
          * @param slotBytes the maximum size of one volume.
          */
-        Disk close(final long volumeBytes, final double slotBytes) {
-            final double used = Math.max(0, volumeBytes) + shardSlots() * slotBytes;
+        Disk close(final long totalBytes, final double slotBytes) {
+            final long volumeBytes = totalBytes - shardBytesIn(totalBytes);
+            final double omittedBytes = hasShardsOfUnknownSize || volumeBytes < totalBytes ? 0 : shardBytes.high();
+            final double used = Math.max(0, totalBytes) + omittedBytes + shardSlots() * slotBytes;
             final double free = Math.max(0, freeSlots) * slotBytes
                     + Math.max(0, localVolumes * slotBytes - Math.max(0, volumeBytes) - unwritableBytes);
             final long usedBytes = Math.round(used + (volumeBytes == Disk.UNKNOWN ? localVolumes * slotBytes : 0));
@@ -134,7 +157,7 @@ final class SeaweedReader implements SystemReader {
                     Disk.State.UP,
                     true,
                     0,
-                    new Disk.Margin(usedBytes - Math.max(0, volumeBytes), 0));
+                    new Disk.Margin(usedBytes - Math.max(0, totalBytes), 0));
         }
     }
 
@@ -148,6 +171,8 @@ final class SeaweedReader implements SystemReader {
         private boolean locatesAllData = true;
 
         private boolean hasDiskLines;
+        private boolean hasVolumeLines;
+        private boolean hasData;
         private double slotBytes;
         private double statedSlots;
         private double listedSlots;
@@ -172,6 +197,10 @@ final class SeaweedReader implements SystemReader {
         }
 
         private void checkSlots(final InventoryFile file) {
+            if (statedSlots > listedSlots) {
+                builder.warn(
+                        "SeaweedFS does not list servers without volumes, so their free space is missing; plan them with --add");
+            }
             if (statedSlots > 0) {
                 builder.checkTotal(
                         file,
@@ -224,8 +253,9 @@ final class SeaweedReader implements SystemReader {
 
         private void readVolume(final OpenDisk disk, final String line) {
             final SeaweedCopies.Holder holder = new SeaweedCopies.Holder(disk.place, disk.name, disk.type);
+            hasVolumeLines = true;
             if (line.startsWith("ec ")) {
-                disk.shardCount += copies.addShards(line, holder, Math.round(slotBytes));
+                disk.addShards(copies.addShards(line, holder, Math.round(slotBytes)), SeaweedCopies.shardBytes(line));
                 return;
             }
             final long bytes = copies.addVolume(line, holder);
@@ -261,7 +291,9 @@ final class SeaweedReader implements SystemReader {
                 builder.warn(
                         "Listed without a total size, so their volumes are estimated to be full", open.place.node());
             }
-            locatesAllData &= open.listedBytes == volumeBytes && (open.shardCount > 0 || open.shardSlots() == 0);
+            locatesAllData &= open.listedBytes + open.shardBytesIn(volumeBytes) == volumeBytes
+                    && (open.shardCount > 0 || open.shardSlots() == 0);
+            hasData |= volumeBytes != 0 || open.shardSlots() > 0;
             disks.add(open.close(volumeBytes, slotBytes));
             listedBytes += Math.max(0, volumeBytes);
             open = null;

@@ -1,6 +1,7 @@
 package io.stowage.planner.inventory;
 
 import io.stowage.engine.state.Limits;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,15 @@ final class StatedRedundancy {
 
     private static final Pattern CEPH_STRIPE = Pattern.compile(" stripe_width (\\d{1,9})\\b");
 
+    /** Matches the lines of {@code ceph osd erasure-code-profile get} that decide how many shards may be lost. */
+    private static final Pattern CEPH_PROFILE = Pattern.compile("\\s*+(plugin|m|c)=(\\w{1,20})\\s*+");
+
+    /** The plugins whose codes survive the loss of fewer shards than they have beyond k. */
+    private static final List<String> CEPH_WEAK_PLUGINS = List.of("lrc", "shec");
+
+    /** The losses that these plugins survive with their usual profiles. */
+    private static final int WEAK_TOLERANCE = 2;
+
     /** Ceph's default for the part of a stripe that each data shard holds. */
     private static final int CEPH_STRIPE_UNIT_BYTES = 4_096;
 
@@ -41,6 +51,12 @@ final class StatedRedundancy {
     private final Map<String, Set<Redundancy>> byClass = new HashMap<>();
     private final InventoryBuilder builder;
 
+    /** The codes of Ceph's pools, if they are Reed-Solomon codes. A pool's line does not say that. */
+    private final Map<String, Set<Redundancy>> cephCodes = new TreeMap<>();
+
+    private final List<String> cephPlugins = new ArrayList<>();
+    private int leastProfileTolerance = WEAK_TOLERANCE;
+
     StatedRedundancy(final InventoryBuilder builder) {
         this.builder = builder;
     }
@@ -49,14 +65,18 @@ final class StatedRedundancy {
     static boolean isIn(final InventoryFile file) {
         return file.lines()
                 .anyMatch(line -> CEPH_POOL.matcher(line.text()).lookingAt()
-                        || SETTING.matcher(line.text()).lookingAt());
+                        || SETTING.matcher(line.text()).lookingAt()
+                        || line.text().strip().startsWith("plugin="));
     }
 
     void read(final InventoryFile file) {
         for (final InventoryFile.Line line : file.eachLine()) {
             final Matcher pool = CEPH_POOL.matcher(line.text());
             final Matcher setting = SETTING.matcher(line.text());
-            if (setting.lookingAt()) {
+            final Matcher profile = CEPH_PROFILE.matcher(line.text());
+            if (profile.matches()) {
+                readProfile(profile.group(1), profile.group(2));
+            } else if (setting.lookingAt()) {
                 add(setting.group(1));
             } else if (pool.lookingAt() && !CEPH_INTERNAL_POOLS.contains(pool.group(1))) {
                 if (pool.group(2) == null) {
@@ -66,6 +86,36 @@ final class StatedRedundancy {
                 }
             }
         }
+    }
+
+    private void readProfile(final String key, final String value) {
+        if (key.equals("plugin")) {
+            cephPlugins.add(value);
+        } else if (value.equals("1")) {
+            leastProfileTolerance = 1;
+        }
+    }
+
+    /** Lets each Ceph code also be a weaker one of the same width, unless a profile for each pool rules that out. */
+    private void addWeakCodes() {
+        final boolean hasWeakPlugin = cephPlugins.stream().anyMatch(CEPH_WEAK_PLUGINS::contains);
+        if (!hasWeakPlugin && cephPlugins.size() >= cephCodes.size()) {
+            return;
+        }
+        final int tolerance = hasWeakPlugin ? leastProfileTolerance : WEAK_TOLERANCE;
+        cephCodes.forEach((pool, codes) -> codes.stream()
+                .filter(code -> code.tolerated() > tolerance)
+                .forEach(code -> {
+                    add(new Redundancy(code.segments() - tolerance, code.segments()));
+                    builder.warn(
+                            "These pools may use LRC or SHEC, which survive fewer losses (add the output of 'ceph osd erasure-code-profile get' for each, or set --redundancy K+M)",
+                            pool);
+                }));
+    }
+
+    private void addCephCode(final String pool, final Redundancy code) {
+        add(code);
+        cephCodes.computeIfAbsent(pool, first -> new HashSet<>()).add(code);
     }
 
     /** Reads a line above a table, such as {@code 4 nodes with 2 replicas}. */
@@ -97,7 +147,7 @@ final class StatedRedundancy {
 
     /**
      * Adds the code of a Ceph pool. The stripe gives k if that agrees with min_size, which is k + 1 or k. Otherwise every
-     * code that the line allows is added.
+     * code that the line allows is added: a stripe is a multiple of k units.
      */
     private void addCephCode(final String pool, final String line) {
         final Matcher code = CEPH_CODE.matcher(line);
@@ -107,10 +157,12 @@ final class StatedRedundancy {
             final Matcher stripe = CEPH_STRIPE.matcher(line);
             final int units = stripe.find() ? Integer.parseInt(stripe.group(1)) / CEPH_STRIPE_UNIT_BYTES : 0;
             if (units > 0 && units < width && (units == minSize || units == minSize - 1)) {
-                add(new Redundancy(units, width));
+                addCephCode(pool, new Redundancy(units, width));
                 return;
             }
-            IntStream.rangeClosed(2, Math.min(minSize, width - 1)).forEach(k -> add(new Redundancy(k, width)));
+            IntStream.rangeClosed(2, Math.min(minSize, width - 1))
+                    .filter(k -> units % k == 0)
+                    .forEach(k -> addCephCode(pool, new Redundancy(k, width)));
         }
         builder.warn(
                 "These pools are erasure-coded, and the listing does not give their code (set it with --redundancy K+M)",
@@ -119,6 +171,9 @@ final class StatedRedundancy {
 
     /** Returns the redundancy of each class of the disks. */
     Map<String, PoolRedundancy> resolve(final List<Disk> disks, final Hints hints) {
+        if (hints.redundancy() == null) {
+            addWeakCodes();
+        }
         final Map<String, Set<Place>> nodes = new TreeMap<>();
         for (final Disk disk : disks) {
             final Set<Place> own = nodes.computeIfAbsent(disk.deviceClass(), first -> new HashSet<>());

@@ -56,7 +56,8 @@ public final class FuzzedInventories {
         final List<String> texts = new ArrayList<>();
         try (Stream<Path> files = Files.list(EXAMPLES)) {
             for (final Path file : files.sorted().toList()) {
-                if (!file.toString().endsWith(".answer.json") && !file.endsWith("README.md")) {
+                // The short listing is refused without an option.
+                if (!file.toString().matches(".*(\\.answer\\.json|README\\.md|-short\\.listing)")) {
                     texts.add(Files.readString(file));
                 }
             }

@@ -197,7 +197,9 @@ public enum SampleFormat {
             final String total = " total size:" + onNode.reported(Drive::used) + " file_count:1\n";
             text.append(format("  Rack %s %s\n", onNode.drives().getFirst().rack(), slots.apply(onNode)));
             text.append(format("    DataNode %s %s\n", node, slots.apply(onNode)));
-            text.append(this == SEAWEED ? "      Disk " + slots.apply(onNode) + "\n      Disk hdd" + total : "");
+            text.append(this == SEAWEED ? "      Disk " + slots.apply(onNode) + '\n' : "");
+            text.append("        volume id:1 size:0 replica_placement:2\n");
+            text.append(this == SEAWEED ? "      Disk hdd" + total : "");
             text.append("    DataNode ").append(node).append(total);
         });
         return text + "total size:" + cluster.reported(Drive::used) + " file_count:1\n";
