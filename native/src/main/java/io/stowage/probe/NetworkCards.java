@@ -4,6 +4,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,8 @@ import java.util.regex.Pattern;
 public record NetworkCards(List<NetworkCardReport> all) {
     /** The number of 16-bit groups in an IPv6 address. */
     private static final int GROUP_COUNT = 8;
+
+    private static final Set<String> VIRTUAL_CABLES = Set.of("veth", "tun", "netkit");
 
     /** Finds the interface that has an IPv4 or IPv6 address. The reading is unavailable if none has it. */
     public Reading<NetworkCardReport> carrying(final InetAddress address) {
@@ -45,6 +48,28 @@ public record NetworkCards(List<NetworkCardReport> all) {
             }
         }
         return seen.stream().filter(each -> below(each).isEmpty()).toList();
+    }
+
+    /**
+     * Returns the speed at which an interface can send to other machines, in bits per second; 0 if it is not known. A
+     * bond's standby members do not count, and neither do virtual cables, whose speed is a placeholder.
+     */
+    public long speedBitsPerSecond(final NetworkCardReport card) {
+        return speed(card, new HashSet<>());
+    }
+
+    private long speed(final NetworkCardReport card, final Set<String> seen) {
+        if (VIRTUAL_CABLES.contains(card.kind()) || !card.active().orElse(true) || !seen.add(card.name())) {
+            return 0;
+        }
+        final long own = card.speedBitsPerSecond().orElse(0L);
+        if (below(card).isEmpty()) {
+            return own;
+        }
+        final long ofLower =
+                below(card).stream().mapToLong(each -> speed(each, seen)).sum();
+        // Only the bond knows its mode. One that sends everything on every member has the speed of the slowest.
+        return card.kind().equals("bond") && own > 0 ? Math.min(own, ofLower) : ofLower;
     }
 
     private List<NetworkCardReport> below(final NetworkCardReport card) {

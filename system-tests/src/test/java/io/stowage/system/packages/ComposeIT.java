@@ -1,11 +1,11 @@
 package io.stowage.system.packages;
 
-import io.stowage.faults.Subprocess.Result;
 import static io.stowage.system.packages.PodmanHost.IMAGE;
 import static io.stowage.system.packages.PodmanHost.MEMORY_LIMIT_BYTES;
 import static io.stowage.system.packages.PodmanHost.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.faults.Subprocess.Result;
 import io.stowage.tools.Cli;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -104,16 +104,12 @@ class SystemdServerIT {
         run(commands.getFirst());
         // A partition for /var/tmp, which the agent could write to, but which systemd empties when the agent stops.
         run("sudo mount --bind /share /var/tmp; sudo mount -o remount,bind,rw /var/tmp; sudo umount /share");
-        // Without a default route, the agent takes the loopback address, which has no link speed.
-        run("sudo ip route add default dev host0");
         run("sudo stowage-setup standalone --with-agent");
         machines.await(HOST, "systemctl show stowage-agent | grep '^StatusText=waiting for agent.chunk-directories'");
         run("echo 'trial.enabled = true' | sudo tee -a /etc/stowage/stowage.conf; sudo systemctl reload stowage-agent");
         machines.awaitReady(HOST, "stowage-agent");
         assertThat(run("sudo cat /var/lib/stowage/agent.json")).doesNotContain("/var/tmp");
-        machines.await(
-                HOST,
-                STOWAGE + "chunk show 1 --json --timeout 300 | grep '\"latencyMicros\":[1-9].*\"linkMegabits\":[1-9]'");
+        machines.await(HOST, STOWAGE + "chunk show 1 --json --timeout 300 | grep '\"latencyMicros\":[1-9]'");
 
         final String probe = "probe --json --timeout 60 --latency /var/lib/stowage";
         run("""

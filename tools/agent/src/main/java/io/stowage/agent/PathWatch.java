@@ -179,28 +179,17 @@ final class PathWatch implements AutoCloseable {
         return link.isSlow();
     }
 
-    /** Records the state of the interface with the data IP, and the total speed of the physical links beneath it. */
+    /** Records the state of the interface with the data IP, and its speed. */
     private void measureLink(final NetworkCards all) {
         final Optional<NetworkCardReport> card = all.carrying(dataAddress).toOptional();
         final boolean isUp = card.isPresent() && card.get().state() == NetworkCardReport.State.UP;
         if (link.updateState(isUp)) {
             LOGGER.warn("the link of {} is {}", dataAddress, isUp ? "up again" : "down, or has lost that address");
         }
-        final long speed = card.map(all::under).orElse(List.of()).stream()
-                .filter(each -> !isGuestPort(each, all))
-                .mapToLong(each -> each.speedBitsPerSecond().orElse(0L))
-                .sum();
+        final long speed = card.map(all::speedBitsPerSecond).orElse(0L);
         if (link.update(speed)) {
             LOGGER.warn("the link of {} has {} of {} Mb/s", dataAddress, speed / 1_000_000, link.fastest() / 1_000_000);
         }
-    }
-
-    /** Returns whether an interface attaches a container or virtual machine to a bridge, and so is no uplink. */
-    private static boolean isGuestPort(final NetworkCardReport port, final NetworkCards all) {
-        return (port.kind().equals("veth") || port.kind().equals("tun"))
-                && all.all().stream()
-                        .anyMatch(card ->
-                                card.kind().equals("bridge") && card.members().contains(port.name()));
     }
 
     /** Returns whether {@link #start} can now bind the address and one of the ports. */
