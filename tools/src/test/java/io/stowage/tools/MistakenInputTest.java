@@ -113,6 +113,14 @@ class MistakenInputTest {
     }
 
     @Test
+    void shouldRefuseAnImportWithALineBeyondTheLimit() throws IOException {
+        final Path file = file("~" + "1".repeat((8 << 20) + 1));
+
+        assertThat(Cli.run("import", file.toString(), "--dir", home()).errorLine(ExitCode.FAILED))
+                .contains(file + ": line 2: longer than 8388608 characters");
+    }
+
+    @Test
     void shouldRefuseAnImportThatCannotBeReadTwice() {
         assertThat(Cli.run("import", "/dev/null", "--dir", home()).errorLine(ExitCode.FAILED))
                 .contains("is not a regular file");

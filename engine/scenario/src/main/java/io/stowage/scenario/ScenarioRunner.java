@@ -91,7 +91,7 @@ public final class ScenarioRunner {
      */
     public int run(final Reader scenario, final Writer replies) throws IOException {
         final BoundedLineReader lines = new BoundedLineReader(scenario);
-        for (String text = next(lines); text != null; text = next(lines)) {
+        for (String text = lines.next(); text != null; text = lines.next()) {
             final String reply = runLine(text);
             if (!reply.isEmpty()) {
                 replies.write(reply);
@@ -105,14 +105,6 @@ public final class ScenarioRunner {
     /** Returns whether any line so far was not blank. */
     public boolean hasInput() {
         return !lastText.isEmpty();
-    }
-
-    private @Nullable String next(final BoundedLineReader lines) throws IOException {
-        try {
-            return lines.next();
-        } catch (final BadLine tooLong) {
-            throw new ScenarioException(line + 1, tooLong.text());
-        }
     }
 
     /**

@@ -11,6 +11,7 @@ import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.SavedText;
 import io.stowage.common.text.ToolException;
+import io.stowage.scenario.BoundedLineReader;
 import io.stowage.scenario.ScenarioException;
 import io.stowage.scenario.ScenarioRunner;
 import io.stowage.scenario.ScenarioTarget;
@@ -22,7 +23,6 @@ import io.stowage.tools.cli.Invocation;
 import io.stowage.tools.settings.DataDirectory;
 import io.stowage.tools.settings.NewDirectory;
 import io.stowage.tools.settings.ServerSettings;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -87,6 +87,14 @@ public final class Import implements Runnable {
 
     @Override
     public void run() {
+        try {
+            importFile();
+        } catch (final ScenarioException e) {
+            throw new ToolException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void importFile() {
         requireLines();
         final Path path = directory.create();
         if (HostDirectory.hasServerState(path) || HostDirectory.hasClusterState(path)) {
@@ -132,8 +140,8 @@ public final class Import implements Runnable {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new ToolException(file + " is not a regular file; save the lines to one, and import that");
         }
-        try (BufferedReader lines = open()) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        try (BoundedLineReader lines = open()) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
                 if (!line.isBlank()) {
                     return;
                 }
@@ -177,8 +185,8 @@ public final class Import implements Runnable {
      */
     private int[] ems() {
         final Set<Integer> ems = new TreeSet<>();
-        try (BufferedReader lines = open()) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        try (BoundedLineReader lines = open()) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
                 try {
                     if (line.contains("connectEm") && JSON.readTree(line).has("em")) {
                         ems.add(JSON.readTree(line).path("em").asInt(0));
@@ -198,8 +206,8 @@ public final class Import implements Runnable {
         final Map<String, String> registered = new HashMap<>();
         ExportVersion version = ExportVersion.FIRST;
         int number = 0;
-        try (BufferedReader lines = open()) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        try (BoundedLineReader lines = open()) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
                 number++;
                 if (line.contains(ExportVersion.FIELD) && parse(number, line).has(ExportVersion.FIELD)) {
                     version = ExportVersion.of(parse(number, line), file);
@@ -223,8 +231,6 @@ public final class Import implements Runnable {
             return number;
         } catch (final IOException e) {
             throw unreadable(e);
-        } catch (final ScenarioException e) {
-            throw new ToolException(file + ": " + e.getMessage(), e);
         }
     }
 
@@ -295,8 +301,8 @@ public final class Import implements Runnable {
         }
     }
 
-    private BufferedReader open() throws IOException {
-        return SavedText.open(file);
+    private BoundedLineReader open() throws IOException {
+        return new BoundedLineReader(SavedText.open(file));
     }
 
     private JsonNode read(final int number, final String line) {
