@@ -145,7 +145,7 @@ TlsStream::TlsStream(TlsCredentials &credentials, const std::string &host, const
     SSL *const ssl = ssl_.get();
     if (ssl == nullptr ||
         (isAddress(host) ? X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host.c_str()) != 1
-                         : SSL_set1_host(ssl, host.c_str()) != 1 ||
+                         : X509_VERIFY_PARAM_set1_host(SSL_get0_param(ssl), host.c_str(), host.size()) != 1 ||
                                SSL_ctrl(ssl, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, host_.data()) != 1)) {
         throw BrokenStream("TLS cannot begin (" + takeError() + ")");
     }

@@ -37,7 +37,8 @@ for program in sh gzip ls mkdir mv rm sleep sync tar; do
   copy "/bin/$program"
 done
 # Loaded by the server, for encryption without garbage. It goes beside the C library, because the image has no cache of library paths.
-crypto=$(dirname "$(ldd /bin/sh | sed -n 's/.*libc\.so\.6 => \([^ ]*\) .*/\1/p')")/libcrypto.so.3
+crypto=$(dirname "$(ldd /bin/sh | sed -n 's/.*libc\.so\.6 => \([^ ]*\) .*/\1/p')")/libcrypto.so.4
+[ -e "$crypto" ] || crypto=${crypto%4}3
 [ -e "$crypto" ] || echo "warning: the image lacks $crypto, so its servers will use the JDK's cipher" >&2
 copy "$crypto"
 find "$root" -type f \( -name '*.so' -o -name 'libcrypto.*' -o -perm -u+x \) -exec ldd {} + 2>/dev/null |

@@ -210,8 +210,9 @@ final class Daemons implements SegmentTransport {
 
     private HttpRequest.Builder request(
             final Chunk chunk, final Tier tier, final Object path, final FencingToken token) {
-        return HttpRequest.newBuilder(URI.create(
-                        "http://" + chunk.ip() + ":" + chunk.port() + "/" + chunk.id() + "/" + manager + "/" + path))
+        return HttpRequest.newBuilder(
+                        URI.create("http://" + (chunk.ip().contains(":") ? "[" + chunk.ip() + "]" : chunk.ip()) + ":"
+                                + chunk.port() + "/" + chunk.id() + "/" + manager + "/" + path))
                 .header("Epoch", String.valueOf(token.epoch()))
                 .header("Sequence", String.valueOf(token.sequence()))
                 .header("Tier", tier.name());

@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 final class Http {
     static final int UNPROCESSABLE_CONTENT = 422;
 
+    /** With the default of 50, a burst of writes overflows the listen queue. */
+    private static final int BACKLOG = 1_024;
+
     private static final Pattern HOST =
             Pattern.compile("(\\[[\\p{XDigit}:.]+]|([\\w.~!$&'()*+,;=-]|%\\p{XDigit}{2})*+)(:\\d*)?");
 
@@ -37,7 +40,9 @@ final class Http {
      */
     static HttpServer serve(final String ip, final int port, final Handler handler) throws IOException {
         System.setProperty("sun.net.httpserver.nodelay", "true");
-        final HttpServer server = HttpServer.create(new InetSocketAddress(ip, port), 0);
+        // The server closes surplus idle connections without notice, and the client does not repeat a POST.
+        System.setProperty("sun.net.httpserver.maxIdleConnections", "10000");
+        final HttpServer server = HttpServer.create(new InetSocketAddress(ip, port), BACKLOG);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", request -> {
             int status = HttpURLConnection.HTTP_OK;

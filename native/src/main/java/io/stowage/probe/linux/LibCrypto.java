@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class LibCrypto {
     /** The versions whose signatures are those below. An unversioned name could be any library. */
-    private static final List<String> NAMES = List.of("libcrypto.so.3", "libcrypto.so.1.1");
+    private static final List<String> NAMES = List.of("libcrypto.so.4", "libcrypto.so.3", "libcrypto.so.1.1");
 
     /** Without this option, the library frees its state at exit, while other threads may still use it. */
     static final long OPENSSL_INIT_NO_ATEXIT = 0x0008_0000;
