@@ -15,6 +15,7 @@ ExtentSpread::ExtentSpread(const FleetView &view, ExtentRecord record)
     for (int i = 0; i < width_; i++) {
         const FleetView::Chunk &chunk = view.chunk(record.ordinal(i));
         pool_ = pool_ != 0 ? pool_ : chunk.domains[level::kPool];
+        stoppingAny_ |= chunk.stopping;
         if (!record.isStale(i) && chunk.isReachable()) {
             copies_[count_] = &chunk;
             isLocal_ |= isOnNode(count_);
@@ -98,6 +99,9 @@ int ExtentSpread::survives(int at) const {
 }
 
 unsigned ExtentSpread::stopping() const {
+    if (!isReadable()) {
+        return stoppingAny_;
+    }
     unsigned checks = 0;
     for (int copy = 0; copy < count_; copy++) {
         checks |= copies_[copy]->stopping;

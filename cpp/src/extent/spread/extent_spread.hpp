@@ -36,7 +36,7 @@ public:
     /// How many domains of a level it survives, if those with most of its copies fail at once.
     [[nodiscard]] int survives(int at) const;
 
-    /// A bit for each stop check whose set has one of its copies.
+    /// A bit for each stop check whose set has one of its copies. If it is unreadable, any segment counts.
     [[nodiscard]] unsigned stopping() const;
 
     /// Copies beyond the needed ones that stay in service if the set of a check stops; negative if it becomes unreadable.
@@ -86,6 +86,7 @@ private:
     std::uint32_t zone_;
     int zoneSurplus_ = 0;  ///< Copies in the preferred zone beyond its share; negative if it lacks some.
     int count_ = 0;
+    unsigned stoppingAny_ = 0;
     std::uint32_t pool_ = 0;
     bool isLocal_ = false;
     bool isShared_ = false;

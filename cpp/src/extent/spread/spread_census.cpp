@@ -47,7 +47,7 @@ void SpreadCensus::count(std::size_t bucket, ExtentRecord record, int sign) {
     };
     countMove(MoveGoal::SPREAD, counts.spread, spread_);
     countMove(MoveGoal::LOCALITY, counts.locality, locality_);
-    const unsigned checks = extent.isReadable() ? extent.stopping() : 0;
+    const unsigned checks = extent.stopping();
     for (int check = 0; check < kChecks; check++) {
         if ((checks >> check & 1) != 0) {
             answer(check, extent, index_.writeMargin(record), sign);

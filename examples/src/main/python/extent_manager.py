@@ -394,7 +394,8 @@ class ExtentManager:
                 left = {
                     extent: sum(chunk["chunk"] not in stopping and chunk["isolation"] != "MAINTENANCE" for chunk in each)
                     for extent, each in enumerate(copies)
-                    if any(chunk["chunk"] in stopping for chunk in each)
+                    # An unreadable extent may need any of its replicas to return.
+                    if stopping.intersection([chunk["chunk"] for chunk in each] or self.table.extents[extent])
                 }
                 lost = [extent for extent, n in left.items() if n == 0]
                 last = list(left.values()).count(1)

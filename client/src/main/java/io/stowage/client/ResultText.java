@@ -275,7 +275,7 @@ public final class ResultText {
                 "the server's limit of " + expected
                         + " sessions is reached; close some, or restart it with a higher limit";
             case ALREADY_STARTED -> "the cluster is already initialized and keeps its UUID; use another directory";
-            case CHUNK_REMOVED -> "the chunk was removed; register it again";
+            case CHUNK_REMOVED -> "the chunk was removed, and cannot rejoin; wipe its disk to use it as a new chunk";
             case CHUNK_ELSEWHERE ->
                 expected != 0
                         ? "the server identifies chunk " + found + " at its new address as chunk " + expected

@@ -190,7 +190,7 @@
       <validValue name="NOT_KNOWN" description="An extent manager cannot answer, or has not answered within 30 s">0</validValue>
       <validValue name="PENDING" description="Extent managers are counting; send the command again">1</validValue>
       <validValue name="YES" description="All readable data stays readable. From feature level 9 on it also keeps its write quorum, unless allowBlockedWrites is set">2</validValue>
-      <validValue name="NO" description="Some data would become unreadable, or fall below its write quorum">3</validValue>
+      <validValue name="NO" description="Some data on the nodes is or would become unreadable, or would fall below its write quorum">3</validValue>
     </enum>
     <enum name="StopBasis" encodingType="uint8" sinceVersion="4" description="What is known about the data of one extent manager on a set of nodes">
       <validValue name="COUNTED" description="The extent manager has counted its extents for this check">0</validValue>
@@ -298,6 +298,7 @@
       <validValue name="UNKNOWN_LOCATION" description="The attached node or preferred zone does not exist, or has no chunk">5</validValue>
       <validValue name="REDUNDANCY" sinceVersion="6" description="It does not apply the changed replica count or erasure code to existing extents">6</validValue>
       <validValue name="SURVIVAL_RULE" sinceVersion="8" description="The extents would not meet SURVIVE_LOSS_OF; refused sinks and pins are in ReportSpread instead">7</validValue>
+      <validValue name="FIXED_PROPERTY" sinceVersion="9" description="The policy asks for another pool or segment size, or for thick instead of thin; existing extents keep theirs">8</validValue>
     </enum>
     <enum name="CopyLimitKind" encodingType="uint8" sinceVersion="8" description="How an extent manager limits its own concurrent copies">
       <validValue name="NOT_REPORTED" description="It does not say">0</validValue>
@@ -317,6 +318,7 @@
       <validValue name="COPY_PACE" description="Its own adaptive limit, which rises only while the throughput does">8</validValue>
       <validValue name="NOT_REQUESTED" description="It requests fewer copies than it may run">9</validValue>
       <validValue name="POSTPONED" description="It delays the waiting rebuilds deliberately, for example after failed copies">10</validValue>
+      <validValue name="STALLED" sinceVersion="9" description="Its running copies take far longer than usual, and none has finished">11</validValue>
     </enum>
     <enum name="Isolation" encodingType="uint8" description="Why a live chunk receives no new segments">
       <validValue name="NONE" description="Not isolated">0</validValue>
@@ -429,7 +431,7 @@
       <validValue name="PROTOCOL_VERSION" description="The protocol versions are incompatible; expected: the server's, found: the client's">46</validValue>
       <validValue name="TOO_MANY_SESSIONS" description="expected: the limit">47</validValue>
       <validValue name="ALREADY_STARTED" description="The cluster was started before; its UUID cannot change">48</validValue>
-      <validValue name="CHUNK_REMOVED" description="The chunk was removed; register it again">49</validValue>
+      <validValue name="CHUNK_REMOVED" description="The chunk was removed, and cannot rejoin; its emptied disk becomes a new chunk">49</validValue>
       <validValue name="NOT_DISCONNECTED" description="Only a chunk that is unresponsive can be declared lost; expected and found: health">51</validValue>
       <validValue name="SESSION_SUPERSEDED" description="The sender has a newer session; expected: the newer session, found: the one used. Two processes may be using the same id and incarnation">52</validValue>
       <validValue name="REPORTS_MISSING" description="The state was started afresh or restored, and some extent managers have not reported yet; expected: known extent managers, found: missing reports">53</validValue>
@@ -1067,7 +1069,7 @@
     </group>
     <group name="checks" id="17" dimensionType="groupSizeEncoding" description="One entry for each stop check that this listing showed">
       <field name="example" id="18" type="int64" description="Id of one extent that would become unreadable"/>
-      <field name="unreadable" id="19" type="uint32" description="Readable extents with a segment in the set that would become unreadable. Stale segments, and those on unreachable chunks or in maintenance, do not count as copies"/>
+      <field name="unreadable" id="19" type="uint32" description="Extents with a segment in the set that would become unreadable. Also those that are unreadable already, if any of their segments is in the set. Stale segments, and those on unreachable chunks or in maintenance, do not count as copies"/>
       <field name="unverified" id="20" type="uint32" description="Further extents whose readability or write quorum depends on disks that have not been compared with the table since their restart"/>
       <field name="lastCopy" id="21" type="uint32" description="Extents that would stay readable without any redundancy"/>
       <field name="check" id="22" type="uint8" description="Number of the check, 0 to 7"/>
@@ -1859,6 +1861,7 @@
       <field name="width" id="6" type="uint8" description="Segments of an extent"/>
       <field name="tolerance" id="7" type="uint8" description="How many of them may be lost"/>
       <field name="known" id="8" type="BooleanType" description="FALSE: the tolerance is assumed, because no such extent was granted since feature level 8"/>
+      <field name="newBytes" id="9" type="int64" presence="optional" sinceVersion="9" description="Estimated space left for new extents of this layout, regardless of the licence, bytes"/>
     </group>
   </sbe:message>
   <sbe:message name="PoolConfigReply" id="280" sinceVersion="8" description="Reply to PoolConfigQuery">
@@ -1932,7 +1935,7 @@
       <field name="allocatedBytes" id="6" type="uint64" description="Allocated, bytes"/>
       <field name="roomBytes" id="7" type="uint64" description="Space left for rebuilds and temporary replicas on the chunks that accept segments, bytes"/>
       <field name="keptBytes" id="8" type="uint64" description="Space that new data leaves free for a rebuild, bytes; 0: none"/>
-      <field name="newBytes" id="9" type="uint64" description="Space left for new data, within the headroom and the limit of each chunk, bytes"/>
+      <field name="newBytes" id="9" type="uint64" description="Space left for the most demanding layout in use that has enough nodes, within the headroom and the limit of each chunk, bytes"/>
       <field name="pool" id="10" type="uint32" description="Pool id"/>
       <field name="chunks" id="11" type="uint32" description="Chunks that accept segments"/>
       <field name="nodes" id="12" type="uint32" description="Nodes with such a chunk"/>

@@ -71,6 +71,16 @@ class BlockedWritesTest {
     }
 
     @Test
+    void shouldNotTrustAnOlderManagerThatHasUnreadableExtents() {
+        checkStop(true);
+        answerChecks(0, NOT_COUNTED, 1);
+        assertThat(checkStop(true)).isEqualTo(StopAnswer.NOT_KNOWN);
+
+        answerChecks(0, 0, 1);
+        assertThat(checkStop(true)).isEqualTo(StopAnswer.YES);
+    }
+
+    @Test
     void shouldNotTrustLastCopiesOfAManagerWithFiveReplicas() {
         fixture.local.require(fixture.reserve(EM, 2, Provision.THICK, 5, 1));
         checkStop(false);
@@ -164,11 +174,16 @@ class BlockedWritesTest {
 
     /** Gives the same counts for the first two checks without a lock. */
     private void answerChecks(final long lastCopies, final long unwritable) {
+        answerChecks(lastCopies, unwritable, 0);
+    }
+
+    private void answerChecks(final long lastCopies, final long unwritable, final long unreadableNow) {
         final long version = fixture.safetyVersion();
+        fixture.local.buffer().setMemory(0, 1_024, (byte) 0);
         final ReportSpreadEncoder report = fixture.local
                 .begin(new ReportSpreadEncoder(), fixture.em(EM, 1))
                 .safetyVersion(version);
-        report.rowsCount(0);
+        report.rowsCount(1).next().unreadable(unreadableNow);
         final ReportSpreadEncoder.ChecksEncoder checks = report.checksCount(2);
         for (short check = 1; check <= 2; check++) {
             checks.next()

@@ -80,16 +80,18 @@ class ClusterCommandsTest {
         assertThat(headroom.get("capacityBytes").longValue()).isEqualTo(3 * TIB);
         assertThat(headroom.get("losableRacks").intValue()).isEqualTo(2);
         assertThat(headroom.get("losableZones").intValue()).isZero();
-        assertThat(server.run("status").text())
+        assertThat(server.run("status", "--verbose").text())
                 .contains("rebuild   nothing is stored yet\n", "          2.8 TiB raw for new data\n")
-                .containsIgnoringWhitespaces(
-                        "changed recently (not a fault: balance, spread repair and new capabilities");
+                .contains("changed recently, so balance waits");
 
         // when: each node has a segment of every extent
         server.run("alloc", "--replicas", "3", "--count", "4", "--thick").text();
 
         // then: no loss can be rebuilt, but health is still ok
-        assertThat(server.run("status").text())
+        assertThat(server.run("status").text().lines())
+                .hasSizeLessThanOrEqualTo(10)
+                .allMatch(line -> line.length() <= 80);
+        assertThat(server.run("status", "--verbose").text())
                 .contains(
                         "health    ok\n",
                         "rebuild   if a chunk is lost, it can be rebuilt only on an additional node:\n",
@@ -111,7 +113,7 @@ class ClusterCommandsTest {
         assertThat(server.run("config", "show").text()).containsPattern("REBUILD_HEADROOM +NONE +changed +NONE +RACK");
 
         // then
-        assertThat(server.run("status").text())
+        assertThat(server.run("status", "--verbose").text())
                 .containsIgnoringWhitespaces("; nothing is reserved for rebuilds (REBUILD_HEADROOM is NONE)");
     }
 
@@ -136,7 +138,7 @@ class ClusterCommandsTest {
         server.run("alloc", "--replicas", "3", "--thin", "--segment-size", "400GiB")
                 .text();
         server.run("config", "set", "THIN_WATERMARK_PPM", "500000").text();
-        assertThat(server.run("status").text())
+        assertThat(server.run("status", "--verbose").text())
                 .containsIgnoringWhitespaces("health ok", "but only 336 GiB of new thin data", "(THIN_WATERMARK_PPM)");
 
         server.run("config", "set", "THIN_WATERMARK_PPM", "300000").text();
@@ -246,7 +248,7 @@ class ClusterCommandsTest {
                         .get("chunk")
                         .intValue())
                 .isEqualTo(2);
-        assertThat(server.run("node", "maintenance", "n3", "on").text()).startsWith("node 3 is in maintenance");
+        assertThat(server.run("node", "maintenance", "n3", "on").text()).startsWith("node 3 (n3) is in maintenance");
         assertThat(server.run("node", "show", "10.0.0.3", "--json")
                         .json()
                         .get("node")

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class KeeperFleet implements AutoCloseable {
     static final int EM = 7;
 
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(120);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(Long.getLong("tests.patience", 120));
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int THICK = SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL);
 

@@ -105,7 +105,7 @@ class PoolSettingsCommandTest {
             server.run("pool", "remove", "gone", "--yes").text();
             server.run("config", "set", "HIGH_WATER_PPM", "80%", "--pool", "fast")
                     .text();
-            assertThat(flat(server.run("audit"))).contains("poolName=\"fast\" key=HIGH_WATER_PPM value=800000");
+            assertThat(flat(server.run("audit"))).contains("poolName=\"fast\" key=HIGH_WATER_PPM value=\"80 %\"");
         }
         assertThat(flat(Cli.run("journal", "dump", first))).contains("SetPoolConfig", "HIGH_WATER_PPM");
         assertThat(flat(Cli.run("journal", "timeline", first))).contains("HIGH_WATER_PPM of pool fast was set to 80 %");

@@ -46,7 +46,7 @@ class SurvivalRuleCommandsTest {
 
             final String set = server.run("config", "set", "SURVIVE_LOSS_OF", "rack", "--pool", "default")
                     .text();
-            final String status = server.run("status").out();
+            final String status = server.run("status", "--verbose").out();
 
             final String section =
                     Files.readString(PAGE).replaceFirst("(?s).*\n## Make a pool survive a rack\n(.*?)\n## .*", "$1");

@@ -136,6 +136,7 @@ class TlsParityTest {
             chunk cancel-removal 1
             chunk drain 1 --yes --no-wait
             ! chunk declare-lost 2 --yes
+            ! node declare-lost n2 --yes
             chunk replace 2 --yes --no-wait
             node drain n3 --yes --no-wait
             node replace n4 --up-to 4 --yes --no-wait

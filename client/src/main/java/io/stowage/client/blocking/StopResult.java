@@ -21,7 +21,7 @@ public record StopResult(Outcome outcome, StopAnswer answer, boolean held, List<
      *
      * @param em the extent manager's id.
      * @param basis whether it has counted its extents for this check, or what else the answer is based on.
-     * @param unreadable the number of readable extents that would become unreadable.
+     * @param unreadable the number of extents with a segment on the nodes that are or would become unreadable.
      * @param example the id of one such extent.
      * @param unverified the number of further extents that would depend on disks that have not been checked against the
      *     extent table since their restart.

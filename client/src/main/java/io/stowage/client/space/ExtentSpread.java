@@ -60,6 +60,9 @@ final class ExtentSpread {
     private int zone;
     private boolean isLocal;
 
+    /** The stop checks whose nodes hold any of the extent's segments, also a stale or unreachable one. */
+    private int stoppingAny;
+
     /** The number of readable segments in the preferred zone beyond its required share; negative if it has too few. */
     private int zoneSurplus;
 
@@ -84,9 +87,12 @@ final class ExtentSpread {
         }
         count = 0;
         pool = 0;
+        stoppingAny = 0;
         for (int i = 0; i < width; i++) {
             final int segment = ExtentIndex.segment(records, offset, i);
-            pool = pool != 0 ? pool : view.pool(segment < 0 ? ~segment : segment);
+            final int chunk = segment < 0 ? ~segment : segment;
+            pool = pool != 0 ? pool : view.pool(chunk);
+            stoppingAny |= view.stopping(chunk);
             if (segment >= 0 && view.isReachable(segment)) {
                 copies[count++] = segment;
                 isLocal |= isOnNode(count - 1);
@@ -252,9 +258,12 @@ final class ExtentSpread {
 
     /**
      * Returns the bit mask of the stop checks (requests to take nodes down) whose nodes hold one of the extent's
-     * current, reachable segments.
+     * current, reachable segments. For an unreadable extent, every segment counts, because its return may need any.
      */
     int stopping() {
+        if (!isReadable()) {
+            return stoppingAny;
+        }
         int checks = 0;
         for (int i = 0; i < count; i++) {
             checks |= view.stopping(copies[i]);

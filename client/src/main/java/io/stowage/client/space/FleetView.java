@@ -228,8 +228,9 @@ final class FleetView {
         return (flags[ordinal] & LEAVING) != 0;
     }
 
+    /** Returns a bit for each stop check that includes a chunk; 0 if this snapshot does not contain the chunk. */
     int stopping(final int ordinal) {
-        return flags[ordinal] >>> STOPPING_SHIFT;
+        return ordinal < flags.length ? flags[ordinal] >>> STOPPING_SHIFT : 0;
     }
 
     int domain(final int ordinal, final int level) {

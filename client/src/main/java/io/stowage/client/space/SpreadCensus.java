@@ -52,8 +52,8 @@ final class SpreadCensus {
     }
 
     /**
-     * The predicted effect of stopping one set of nodes: how many of the readable extents with a segment there would
-     * become unreadable, depend on unverified disks, or lose all redundancy. An extent counts only in the first
+     * The predicted effect of stopping one set of nodes: how many of the extents with a segment there would
+     * be unreadable, depend on unverified disks, or lose all redundancy. An extent counts only in the first
      * of these that applies. A readable one may also count as unwritable. Sent in {@code ReportSpread}.
      */
     static final class Answer {
@@ -129,7 +129,7 @@ final class SpreadCensus {
         row.remote += extent.isAttached() && !extent.isLocal() ? sign : 0;
         count(Goal.SPREAD, row, bucket, offset, sign);
         count(Goal.LOCALITY, row, bucket, offset, sign);
-        for (int checks = extent.isReadable() ? extent.stopping() : 0; checks != 0; checks &= checks - 1) {
+        for (int checks = extent.stopping(); checks != 0; checks &= checks - 1) {
             answer(Integer.numberOfTrailingZeros(checks), index.writeMargin(records, offset), sign);
         }
     }

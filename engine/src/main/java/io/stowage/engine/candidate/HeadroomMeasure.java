@@ -7,6 +7,7 @@ import io.stowage.engine.state.ClusterTable;
 import io.stowage.engine.state.ConfigTable;
 import io.stowage.engine.state.ExtentWidthTable;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.state.LayoutTable;
 import io.stowage.engine.state.PoolTable;
 import io.stowage.engine.state.Setting;
 import io.stowage.engine.state.SpaceLimits;
@@ -45,6 +46,8 @@ public final class HeadroomMeasure {
     private final UsableCapacity wholeExtentSpace;
     private final UsableFreeSpace freeSpace;
     private final SurvivableSpace survivable;
+    private final LayoutSpace layoutSpace;
+    private final LayoutTable layouts;
     private final LosableDomains losableDomains;
 
     // By topology position. A measurement makes dozens of passes, which would be slow over the tables' rows.
@@ -126,6 +129,8 @@ public final class HeadroomMeasure {
         wholeExtentSpace = new UsableCapacity(order, this::wholeExtentBytesAt);
         freeSpace = new UsableFreeSpace(order, this::freeForNewAt, chunks.capacity());
         survivable = new SurvivableSpace(tables, order, this::freeInAnyState);
+        layoutSpace = new LayoutSpace(tables, order, this::freeForNewAt);
+        layouts = tables.layouts;
     }
 
     /**
@@ -141,12 +146,7 @@ public final class HeadroomMeasure {
      * for new data is then approximate.
      */
     public void measure(final int pool, final int tier, final IntPredicate assumedRemoved) {
-        isAssumedRemoved = assumedRemoved;
-        index.prepare();
-        isLegacy = cluster.level() < FeatureLevel.V0_3;
-        fillableBytes = cluster.level() == FeatureLevel.V0_2 ? legacy.fillable(pool, tier) : 0;
-        widest = isLegacy ? pools.width(pool, tier) : widths.widest(pool, tier);
-        sum(pool, tier);
+        begin(pool, tier, assumedRemoved);
         losableDomains.begin(
                 pool, RebuildHeadroom.nodesApart(config), heldBytes, maxBytesPerHost(), Math.max(1, widest));
         for (int at = 0; at < LEVELS; at++) {
@@ -157,7 +157,8 @@ public final class HeadroomMeasure {
         final int width = placeableWidth(pool, tier);
         final long byHosts = width == 0 ? 0 : unstrandedBytes(pool, tier, width);
         final long byRule = byHosts > 0 && survivable.applies(pool) ? survivable.bytes(pool, tier) : byHosts;
-        final long unstranded = Math.clamp(byRule, 0, byHosts);
+        final long unstranded =
+                Math.clamp(byRule, 0, byHosts > 0 ? Math.min(byHosts, byPlacement(pool, tier, width)) : 0);
         final long left = width == 0 ? 0 : Math.clamp(left(pool, tier, width), 0, unstranded);
         newBytes = isLegacy || left >= Math.min(width, DEFAULT_WIDTH) * config.value(Setting.EXTENT_BYTES) ? left : 0;
         // If the headroom takes nothing, a remainder that is too small for an extent is not kept for a rebuild.
@@ -169,6 +170,35 @@ public final class HeadroomMeasure {
                 byRule == SurvivableSpace.NO_LAYOUT || byRule >= byHosts ? 0 : strandedByRule(pool, tier, width);
         freeSpace.measure(pool, tier, RebuildHeadroom.nodesApart(config), config.value(Setting.EXTENT_BYTES));
         freeSpace.findStranded(Math.max(2, widest));
+    }
+
+    /** Measures only what {@link #newBytes(int, int, int)} needs. */
+    public void measureFreeSpace(final int pool, final int tier) {
+        begin(pool, tier, chunk -> false);
+    }
+
+    private void begin(final int pool, final int tier, final IntPredicate assumedRemoved) {
+        isAssumedRemoved = assumedRemoved;
+        index.prepare();
+        isLegacy = cluster.level() < FeatureLevel.V0_3;
+        fillableBytes = cluster.level() == FeatureLevel.V0_2 ? legacy.fillable(pool, tier) : 0;
+        widest = isLegacy ? pools.width(pool, tier) : widths.widest(pool, tier);
+        sum(pool, tier);
+    }
+
+    /** Returns the bytes that placement will grant to a layout; unbounded if that is what the best packing fits. */
+    private long byPlacement(final int pool, final int tier, final int width) {
+        if (cluster.level() < FeatureLevel.V0_9) {
+            return Long.MAX_VALUE;
+        }
+        final int tolerance = layouts.tolerance(pool, tier, width);
+        layoutSpace.measure(pool, tier, width, tolerance);
+        final long best = layoutSpace.bestExtents();
+        final long extents = layoutSpace.extents(pool);
+        // A layout that the rule refuses altogether says nothing about the others.
+        return extents < best && (extents > 0 || !survivable.applies(pool) || widths.inUse(pool, tier) == 1L << width)
+                ? extents * width * SurvivableSpace.segmentBytes(config, width - tolerance)
+                : Long.MAX_VALUE;
     }
 
     /** Returns how much more new data would fit without the survival rule. Less than one extent is a rounding error. */
@@ -255,9 +285,13 @@ public final class HeadroomMeasure {
     }
 
     private long freeInAnyState(final int chunk, final int tier) {
-        return isAssumedRemoved.test(chunk)
-                ? SurvivableSpace.LEFT_OUT
-                : Math.max(0, limits.limit(chunk, tier, false) - space.allocated(chunk, tier));
+        if (isAssumedRemoved.test(chunk)) {
+            return SurvivableSpace.LEFT_OUT;
+        }
+        final long bytes = Math.max(0, limits.limit(chunk, tier, false) - space.allocated(chunk, tier));
+        // The rule yields while an absent chunk could take a segment. It receives none, so that never ends.
+        final boolean yields = !takes(chunk, tier) && bytes >= config.value(Setting.EXTENT_BYTES);
+        return yields ? Math.max(bytes, freeForNewBytes) : bytes;
     }
 
     private long freeForNewAt(final int position, final int tier) {
@@ -489,16 +523,26 @@ public final class HeadroomMeasure {
         return newBytes;
     }
 
+    /** Returns the bytes that new extents of a width in use can take. The pool and tier must be those last measured. */
+    public long newBytes(final int pool, final int tier, final int width) {
+        final int tolerance = layouts.tolerance(pool, tier, width);
+        return extents(pool, tier, width, tolerance) * width * SurvivableSpace.segmentBytes(config, width - tolerance);
+    }
+
     /**
-     * Returns how many more replicated extents of the configured size fit without using the space kept for rebuilds.
+     * Returns how many more extents of the configured size fit without using the space kept for rebuilds.
      * The pool and tier must be those last measured.
      */
-    public long extents(final int pool, final int tier, final int replicas) {
-        final long left = Math.max(0, left(pool, tier, replicas));
-        final long bytes = config.value(Setting.EXTENT_BYTES);
-        final long extents = Math.min(freeSpace.extents(replicas), left / (replicas * bytes));
+    public long extents(final int pool, final int tier, final int width, final int tolerance) {
+        final long left = Math.max(0, left(pool, tier, width));
+        final long bytes = SurvivableSpace.segmentBytes(config, width - tolerance);
+        layoutSpace.measure(pool, tier, width, tolerance);
+        if (cluster.level() >= FeatureLevel.V0_9) {
+            return Math.min(layoutSpace.extents(pool), left / (width * bytes));
+        }
+        final long extents = Math.min(layoutSpace.bestExtents(), left / (width * bytes));
         return survivable.applies(pool)
-                ? Math.min(extents, survivable.extents(pool, tier, bytes, replicas, replicas - 1))
+                ? Math.min(extents, survivable.extents(pool, tier, bytes, width, tolerance))
                 : extents;
     }
 

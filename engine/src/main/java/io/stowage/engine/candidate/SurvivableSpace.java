@@ -83,12 +83,16 @@ public final class SurvivableSpace {
     }
 
     private long bytes(final int pool, final int tier, final int width, final int tolerance) {
-        final long block = config.value(Setting.THIN_BLOCK_BYTES);
-        final long extent = config.value(Setting.EXTENT_BYTES);
-        final int data = width - tolerance;
-        final long segmentBytes = data == 1 ? extent : Math.ceilDiv(Math.ceilDiv(extent, data), block) * block;
+        final long segmentBytes = segmentBytes(config, width - tolerance);
         final long extents = extents(pool, tier, segmentBytes, width, tolerance);
         return packing.canProtect(width, tolerance) ? extents * width * segmentBytes : NO_LAYOUT;
+    }
+
+    /** Returns the size of a segment of an extent that has the configured size, and {@code data} data segments. */
+    static long segmentBytes(final ConfigTable config, final int data) {
+        final long block = config.value(Setting.THIN_BLOCK_BYTES);
+        final long extent = config.value(Setting.EXTENT_BYTES);
+        return data == 1 ? extent : Math.ceilDiv(Math.ceilDiv(extent, data), block) * block;
     }
 
     /** Returns how many extents fit if a domain may hold {@code tolerance} of an extent's {@code width} segments. */

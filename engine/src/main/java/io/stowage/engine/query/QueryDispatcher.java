@@ -91,7 +91,7 @@ public final class QueryDispatcher {
                 new ThinTotals(tables, candidates.order()),
                 new SurvivalTotals(tables, candidates.order()));
         balanceQueries = new BalanceQueries(tables, replies, candidates, targets);
-        layoutQueries = new LayoutQueries(tables, replies);
+        layoutQueries = new LayoutQueries(tables, replies, headroom);
         drainQueries = new DrainQueries(tables, replies, candidates, headroom, targets);
         spreadQueries = new SpreadQueries(tables, replies, candidates);
         stopLockQueries = new StopLockQueries(tables, replies);

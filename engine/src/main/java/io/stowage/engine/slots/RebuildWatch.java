@@ -34,6 +34,11 @@ public final class RebuildWatch {
     /** The fewest grants from which older ones are discounted. A slow rebuild needs a longer window. */
     private static final long RATE_WINDOW_GRANTS = 16;
 
+    /** Copies have stalled if none has finished for this long, and for this many times their usual duration. */
+    private static final long MIN_STALL_MS = 20_000;
+
+    private static final long STALL_FACTOR = 4;
+
     private static final RebuildLimit[] SERVER_LIMITS = {
         RebuildLimit.DISK_SLOTS, RebuildLimit.NODE_LINK, RebuildLimit.RATE_CAP
     };
@@ -92,13 +97,25 @@ public final class RebuildWatch {
         final Observed seen = observations.of(em);
         seen.copyLimit = orZero(heartbeat.copyLimit());
         weighRefusals(seen);
-        seen.limit = limitOf(em, seen, heartbeat, nowMs);
+        seen.limit = isStalled(em, seen, nowMs) ? RebuildLimit.STALLED : limitOf(em, seen, heartbeat, nowMs);
         if (!isHeldBack(seen.limit)) {
             seen.heldBackSinceMs = NEVER;
         } else if (seen.heldBackSinceMs == NEVER) {
             seen.heldBackSinceMs = nowMs;
         }
         measureGrants(seen, nowMs);
+    }
+
+    private boolean isStalled(final int em, final Observed seen, final long nowMs) {
+        if (seen.missing != missing(em) || seen.copies != running.countOf(em)) {
+            seen.missing = missing(em);
+            seen.copies = running.countOf(em);
+            seen.unchangedSinceMs = nowMs;
+        }
+        return seen.missing > 0
+                && seen.copies > 0
+                && cluster.repositionMs() > 0
+                && nowMs - seen.unchangedSinceMs > Math.max(MIN_STALL_MS, STALL_FACTOR * cluster.repositionMs());
     }
 
     private static void weighRefusals(final Observed seen) {

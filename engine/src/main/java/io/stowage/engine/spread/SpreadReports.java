@@ -144,6 +144,16 @@ public final class SpreadReports {
         return !isRebuilding(pool, nowMs);
     }
 
+    /** Returns whether the extent manager's last report counted unreadable extents. */
+    public boolean hasUnreadable(final int em) {
+        for (int row = 0; row < spread.highWater(); row++) {
+            if (spread.get(row, Count.UNREADABLE) > 0 && spread.em(row) == em) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean hasExtentsInAnyPool(final int em) {
         for (int pool = 0; pool < pools.highWater(); pool++) {
             if (hasExtents(em, pool)) {

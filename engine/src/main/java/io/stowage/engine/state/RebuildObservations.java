@@ -50,6 +50,12 @@ public final class RebuildObservations {
 
         public long capBytesPerSecond;
 
+        /** The missing segments and running copies at the last heartbeat, and since when they have been the same. */
+        public long missing;
+
+        public long copies;
+        public long unchangedSinceMs;
+
         private int em;
         private long incarnation;
 
@@ -67,6 +73,8 @@ public final class RebuildObservations {
             limit = RebuildLimit.UNDETERMINED;
             copyLimit = 0;
             heldBackSinceMs = NEVER;
+            missing = 0;
+            copies = 0;
             grants = 0;
             grantsSinceMs = NEVER;
         }

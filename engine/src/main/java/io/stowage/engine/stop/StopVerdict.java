@@ -71,8 +71,7 @@ final class StopVerdict {
         for (int em = 0; em < ems.highWater(); em++) {
             final StopBasis ofTable = ems.isUsed(em) ? basisOf(em, check, nowMs) : null;
             final StopBasis ofDisks = ignoresUnexplained ? ofTable : withUnexplained(ofTable, em, check, nowMs);
-            final StopBasis basis =
-                    ofDisks == StopBasis.COUNTED && lacksWriteCount(em, check) ? StopBasis.WRITES_NOT_COUNTED : ofDisks;
+            final StopBasis basis = ofDisks == StopBasis.COUNTED ? withUncounted(em, check) : ofDisks;
             bases[em] = basis;
             if (basis == StopBasis.COUNTED) {
                 isRefuted |= harmed(em, check) > 0;
@@ -97,11 +96,18 @@ final class StopVerdict {
         return ems.answer(em, check, Answer.UNREADABLE) + (protectsWrites ? Math.max(0, ems.unwritable(em, check)) : 0);
     }
 
-    private boolean lacksWriteCount(final int em, final int check) {
-        return protectsWrites
-                && ems.unwritable(em, check) == ExtentManagerTable.NOT_COUNTED
-                && harmed(em, check) == 0
-                && uncountedWrites.mayBeBlocked(em, ems.answer(em, check, Answer.LAST_COPY));
+    /** An extent manager of 0.8 counts neither blocked writes nor the extents that are unreadable already. */
+    private StopBasis withUncounted(final int em, final int check) {
+        if (cluster.level() < FeatureLevel.V0_9
+                || ems.unwritable(em, check) != ExtentManagerTable.NOT_COUNTED
+                || harmed(em, check) > 0) {
+            return StopBasis.COUNTED;
+        } else if (reports.hasUnreadable(em)) {
+            return StopBasis.DEGRADED;
+        }
+        return protectsWrites && uncountedWrites.mayBeBlocked(em, ems.answer(em, check, Answer.LAST_COPY))
+                ? StopBasis.WRITES_NOT_COUNTED
+                : StopBasis.COUNTED;
     }
 
     /** Returns the row of an extent manager that caused the last evaluation's NO or NOT_KNOWN. */

@@ -57,7 +57,8 @@ final class AnalysisQueries {
         }
         final WhatIf whatIf = WhatIf.of(
                 words(request, "add"), words(request, "drain"), words(request, "lose"), words(request, "grow"));
-        return view.another().read(whatIf::evaluate);
+        final String redundancy = words(request, "redundancy");
+        return view.another().read(state -> whatIf.evaluate(state, redundancy));
     }
 
     private static String words(final Request request, final String name) {

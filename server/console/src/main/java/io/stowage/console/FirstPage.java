@@ -69,11 +69,12 @@ final class FirstPage {
                                 item.consequences(),
                                 other -> "<p>" + text(other.reason()) + " <span class=\"code\">" + other.code()
                                         + "</span></p>"),
-                        each(
-                                item.hint(),
-                                part -> part.isCommand()
-                                        ? "<span class=\"command\"><code>" + text(part.text()) + "</code></span>"
-                                        : text(part.text())));
+                        each(item.hint(), part -> part.isCommand() ? command(part) : text(part.text())));
+    }
+
+    private static String command(final Verdict.Part part) {
+        final String caution = part.caution().isEmpty() ? "" : "<span class=\"caution\">" + part.caution() + "</span>";
+        return "<span class=\"command\"><code>" + text(part.text()) + "</code>" + caution + "</span>";
     }
 
     private static <T> String each(final List<T> all, final Function<T, String> html) {

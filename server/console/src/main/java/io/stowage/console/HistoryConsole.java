@@ -145,7 +145,8 @@ public final class HistoryConsole implements AutoCloseable {
 
     /** Parses a point in the browser's time zone. A time without a day means its last occurrence in the history. */
     private PointInLog point(final Request request) {
-        final String text = request.parameter("at").strip();
+        // No position has a leading zero.
+        final String text = request.parameter("at").strip().replaceFirst("^(0\\d)([0-5]\\d)$", "$1:$2");
         final String zone = request.parameter("zone");
         final Instant now = TIME_OF_DAY.matcher(text).matches()
                 ? Instant.ofEpochMilli(summary.join().last().timestampMs())

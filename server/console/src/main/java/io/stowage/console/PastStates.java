@@ -12,10 +12,10 @@ import io.stowage.server.history.PointInLog;
 import io.stowage.server.history.Replay;
 import io.stowage.server.history.ReplayListener;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,7 @@ final class PastStates implements AutoCloseable {
     synchronized Map<String, @Nullable Object> at(final PointInLog point) {
         requireOpen();
         try {
-            return json(moveTo(point));
+            return json(moveTo(point), point.isTime() ? "" : point.interpretation());
         } catch (final RuntimeException e) {
             discard();
             throw e;
@@ -82,7 +82,7 @@ final class PastStates implements AutoCloseable {
         return to >= from && to - from <= MAX_STEP_BYTES;
     }
 
-    private Map<String, @Nullable Object> json(final Replay state) {
+    private Map<String, @Nullable Object> json(final Replay state, final String remark) {
         final Engine engine = state.engine();
         if (!engine.isStarted()) {
             throw new ToolException("the cluster does not exist yet at position " + engine.position());
@@ -93,7 +93,11 @@ final class PastStates implements AutoCloseable {
                 .with("about", ClusterJson.about(snapshot))
                 .with("cluster", ClusterJson.of(snapshot))
                 .with("notKnown", NotKnown.ofHealth(state.snapshotTimestampMs()))
-                .with("warnings", List.copyOf(warnings));
+                .with(
+                        "warnings",
+                        Stream.concat(warnings.stream(), Stream.of(remark))
+                                .filter(text -> !text.isEmpty())
+                                .toList());
     }
 
     private void requireOpen() {

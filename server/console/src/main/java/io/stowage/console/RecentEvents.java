@@ -9,6 +9,7 @@ import io.stowage.codecs.ChunkStateChangedDecoder;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.MessageHeaderDecoder;
+import io.stowage.common.config.AuditText;
 import io.stowage.common.text.Text;
 import io.stowage.server.events.EventHistory;
 import io.stowage.server.health.Fleet;
@@ -160,11 +161,11 @@ final class RecentEvents {
         return isOneRack ? " in rack " + first.rack() : " on " + Text.count(nodes.size(), "node");
     }
 
-    /** Omits the client's name and address, because the admin listener has no authentication. */
+    /** Omits the client's name and address, because the admin listener may have no login. */
     private static Line commandLine(final List<AuditRow> burst) {
         final AuditRow last = burst.getLast();
         final String what = burst.size() == 1
-                ? last.command() + ' ' + last.details()
+                ? last.command() + ' ' + AuditText.details(last)
                 : last.command() + ' ' + Text.count(burst.size()) + " times";
         return new Line(
                 last.timeMs(),

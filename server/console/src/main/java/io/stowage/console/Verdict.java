@@ -7,10 +7,12 @@ import io.stowage.server.health.Finding;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.HealthCode;
 import io.stowage.server.health.Level;
+import io.stowage.server.health.OfferedCommand;
 import io.stowage.server.health.Problem;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,9 +32,6 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
             EnumSet.of(HealthCode.CHUNK_REMOVING, HealthCode.MAINTENANCE, HealthCode.NODE_MAINTENANCE);
 
     private static final String PLANNED_TONE = "planned";
-
-    /** Matches a quoted stowage command that contains no shell metacharacters. */
-    private static final String COMMAND = "'(stowage [\\w .:%=/,-]+)'";
 
     private static final int MAX_PLACES = 6;
 
@@ -62,8 +61,21 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
     /** A secondary health finding, shown under the finding that causes it. */
     public record Consequence(HealthCode code, String reason) {}
 
-    /** A part of a hint: plain text, or a command that the user can copy. */
-    public record Part(String text, boolean isCommand) {}
+    /**
+     * A part of a hint: plain text, or a command.
+     *
+     * @param caution why the command gets no copy button; empty if it gets one.
+     */
+    public record Part(String text, boolean isCommand, String caution) {
+        static Part plain(final String text) {
+            return new Part(text, false, "");
+        }
+
+        static Part of(final OfferedCommand command) {
+            final String caution = command.needsChoice() ? "fill in the capitals" : "";
+            return new Part(command.text(), true, command.givesUpData() ? "gives up data" : caution);
+        }
+    }
 
     static Verdict of(final Diagnosis diagnosis, final Fleet fleet) {
         final List<Item> items = diagnosis.problems().stream()
@@ -80,11 +92,23 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                     "The cluster is available, and nothing else is wrong.",
                     items);
         }
-        return new Verdict(
-                diagnosis.level().toString(),
-                Text.count(urgent, "problem") + (urgent == 1 ? " needs" : " need") + " attention",
-                lead(diagnosis),
-                items);
+        final String count = Text.count(urgent, "problem") + (urgent == 1 ? " needs" : " need") + " attention";
+        return riskToData(items)
+                .map(risk -> new Verdict(Level.ERROR.toString(), risk, count + '.', items))
+                .orElseGet(() -> new Verdict(diagnosis.level().toString(), count, lead(diagnosis), items));
+    }
+
+    /** Returns the headline for the worst risk to data, if there is one. The findings are sorted by risk. */
+    private static Optional<String> riskToData(final List<Item> items) {
+        return items.stream()
+                .map(item -> switch (item.code()) {
+                    case DATA_LOST, SEGMENTS_GONE -> "Data is lost";
+                    case DATA_UNREADABLE, SHARDS_DIFFER -> "Data cannot be read";
+                    case DATA_AT_RISK -> "Data is on its last copy";
+                    default -> "";
+                })
+                .filter(title -> !title.isEmpty())
+                .findFirst();
     }
 
     /** Prepares the diagnosis of a past state. It has no hints, because their commands would act on today's cluster. */
@@ -93,7 +117,7 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
         final long problems = countUnplanned(verdict.items);
         final String title;
         if (problems > 0) {
-            title = Text.count(problems, "problem");
+            title = riskToData(verdict.items).orElse(Text.count(problems, "problem"));
         } else {
             title = verdict.items.isEmpty() ? "No problem in the journal" : "Planned work";
         }
@@ -164,20 +188,20 @@ public record Verdict(String tone, String title, String lead, List<Item> items) 
                 .map(Concern::name)
                 .filter(name -> name.contains("'") && hint.contains(name))
                 .map(Pattern::quote);
-        final Matcher found = Pattern.compile(
-                        Stream.concat(names, Stream.of(COMMAND)).collect(Collectors.joining("|")))
+        final Matcher found = Pattern.compile(Stream.concat(names, Stream.of(OfferedCommand.PATTERN.pattern()))
+                        .collect(Collectors.joining("|")))
                 .matcher(hint);
         final List<Part> parts = new ArrayList<>();
         int from = 0;
         while (found.find()) {
             if (found.group(1) != null) {
-                parts.add(new Part(hint.substring(from, found.start()), false));
-                parts.add(new Part(found.group(1), true));
+                parts.add(Part.plain(hint.substring(from, found.start())));
+                parts.add(Part.of(new OfferedCommand(found.group(1))));
                 from = found.end();
             }
         }
-        parts.add(new Part(hint.substring(from), false));
-        parts.set(0, new Part(capital(parts.getFirst().text()), false));
+        parts.add(Part.plain(hint.substring(from)));
+        parts.set(0, Part.plain(capital(parts.getFirst().text())));
         return parts;
     }
 

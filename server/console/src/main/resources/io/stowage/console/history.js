@@ -1,6 +1,6 @@
 // The page of 'stowage journal console': the console's verdict, map and cards at any point of a journal.
 import {html, nothing, render} from './lit-html.js';
-import {capital, command, count, dayOf, onChange, quoted, timeOf, ZONE} from './parts.js';
+import {capital, command, count, dayOf, onChange, quoted, timeOf, unbroken, ZONE} from './parts.js';
 import {historySummary, pastState} from './server.js';
 import {verdict} from './verdict.js';
 import {tiles} from './tiles.js';
@@ -58,11 +58,11 @@ function accept({timeMs}, {answer: state, error}) {
   }
 }
 
-const notKnown = error => verdict({tone: 'unknown', title: 'Not known', lead: capital(error), items: []});
+const notKnown = error => verdict({tone: 'unknown', title: 'Not known', lead: unbroken(capital(error)), items: []});
 
 function pastVerdict({verdict: found, position, cluster, warnings}) {
   const lead = html`State at ${timeOf(cluster.time)} on ${dayOf(cluster.time)}, position ${count(position)}.
-    ${warnings.map(warning => html`<span class="caveat">${capital(warning)}.</span>`)}`;
+    ${warnings.map(warning => html`<span class="caveat">${unbroken(capital(warning))}.</span>`)}`;
   return verdict({...found, lead});
 }
 
@@ -89,7 +89,7 @@ function page() {
         ${state ? html`${pastVerdict(state)}${figures(shown)}` : shown ? notKnown(shown.error) : nothing}
         ${timeline(summary.timeline, state?.position, goTo)}
       </div>
-      ${state ? place(shown.fleet, state.cluster.time, inThePast) : nothing}
+      ${state ? place(shown.fleet, state.cluster.time, {inThePast}) : nothing}
     </main>
     <footer>
       ${state ? html`<p>The same state in a terminal: ${command(inThePast('status'))}</p>` : nothing}

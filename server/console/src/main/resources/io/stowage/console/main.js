@@ -27,6 +27,9 @@ let askedMs = 0;
 
 const since = ms => duration(Date.now() - ms);
 
+/** The age of what the page shows. A server may answer for a while without new figures. */
+const age = () => since(known?.readMs ?? lastMs);
+
 function shownVerdict() {
   if (!isSilent) {
     return last.verdict;
@@ -35,9 +38,16 @@ function shownVerdict() {
   return {
     tone: 'error',
     title: 'No answer from the server',
-    lead: html`What you see is ${since(lastMs)} old, and may no longer be true. Last status: “${said}”. Check that the server at ${location.host} is running and reachable; for details, run ${command('stowage health')} on its machine. This page keeps retrying.`,
+    lead: html`What you see is ${age()} old, and may no longer be true. Last status: “${said}”. Check that the server at ${location.host} is running and reachable; for details, run ${command('stowage health')} on its machine. This page keeps retrying.`,
     items: last?.verdict.items ?? [],
   };
+}
+
+function freshness(isOld) {
+  if (isOld) {
+    return known || isSilent ? `${age()} old` : 'No figures yet';
+  }
+  return Date.now() - lastMs < FRESH_MS ? 'Live' : `Updated ${age()} ago`;
 }
 
 function page(shown) {
@@ -45,20 +55,20 @@ function page(shown) {
   return html`
     <header class="top">
       <span class="brand">Stowage</span><span class="about">${last?.about}</span>
-      <span class="age ${isSilent ? 'old' : 'live'}">${isSilent ? `${since(lastMs)} old` : Date.now() - lastMs < FRESH_MS ? 'Live' : `Updated ${since(lastMs)} ago`}</span>
+      <span class="age ${isOld ? 'old' : 'live'}">${freshness(isOld)}</span>
     </header>
     <main class=${known ? 'columns' : ''}>
       ${verdict(shown)}
       ${known ? html`
         <div class="column">
           <div class="figures ${isOld ? 'old' : ''}">
-            ${isOld ? html`<p class="stale">The figures below are ${since(known.readMs)} old.</p>` : nothing}
+            ${isOld ? html`<p class="stale">The figures below are ${age()} old.</p>` : nothing}
             ${members(known.cluster.members)}${map(known.fleet)}${tiles(known.cluster, shown.items)}
           </div>
-          <div class="questions">${whatIf()}${refusals()}</div>
+          <div class="questions">${whatIf(known)}${refusals()}</div>
         </div>
         ${recentEvents(known.cluster.events)}
-        ${place(known.fleet, known.cluster.time)}` : nothing}
+        ${place(known.fleet, known.cluster.time, {oldSince: isOld ? known.readMs : null})}` : nothing}
     </main>
     ${last ? html`
       <footer>

@@ -175,13 +175,23 @@ const zone = (each, fleet) => html`
     <div class="racks">${fleet.racks.length > MAX_RACKS ? block(each) : each.racks.map(block)}</div>
   </div>`;
 
+/** Understands the names that the page uses, such as 'r2', 'rack r2', 'z1/r2', 'chunk 17' and 'n21:10201'. */
+function matches(fleet, text) {
+  const [, kind, name] = /^(?:(zone|rack|node|chunk)\s+)?(.*)$/s.exec(text);
+  const has = each => [each.name, each.kind === 'rack' ? `${each.parent.name}/${each.name}` : '']
+    .some((known, i) => (i ? known.toLowerCase() === name : known.toLowerCase().includes(name))) || each.ip?.startsWith(name);
+  const named = [...(kind === 'zone' ? fleet.zones : fleet.racks), ...fleet.nodes.values()].filter(has);
+  const chunks = fleet.chunks.filter(({name: id, parent, port}) =>
+    id === name || [parent.name.toLowerCase(), parent.ip].some(host => `${host}:${port}` === name));
+  return [...chunks, ...named.sort((one, other) => one.name.length - other.name.length)].filter(each => !kind || each.kind === kind);
+}
+
 function found(fleet) {
   const text = sought.trim().toLowerCase();
   if (!text) {
     return nothing;
   }
-  const named = [...fleet.racks, ...fleet.nodes.values()].filter(each => each.name.toLowerCase().includes(text) || each.ip?.startsWith(text));
-  const all = [fleet.chunksById.get(Number(text)) ?? [], named.sort((one, other) => one.name.length - other.name.length)].flat();
+  const all = matches(fleet, text);
   return html`<ul class="places">
     ${all.slice(0, MAX_FOUND).map(each => html`<li><a href=${each.link}>${each.kind} ${each.name}</a></li>`)}
     ${all.length > MAX_FOUND ? html`<li>and ${count(all.length - MAX_FOUND)} more</li>` : all.length ? nothing : html`<li>No matches.</li>`}</ul>`;

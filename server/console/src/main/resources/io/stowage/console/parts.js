@@ -43,8 +43,16 @@ export const timeOf = ms => TIME.format(ms);
 
 export const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Keeps a figure and its unit on one line. */
-export const unbroken = text => text.replace(/(\d) (?=(s|min|h|d|%|[KMGTPE]?i?B)(?!\w))/g, '$1\u00a0');
+const SERVER_TIME = /(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:\.\d+)?) ?(Z|[+-]\d\d:\d\d)/g;
+
+/** Shows the times in a server's text in the browser's zone. */
+const localTimes = text => text.replace(SERVER_TIME, (found, day, time, offset) => {
+  const ms = Date.parse(`${day}T${time}${offset}`);
+  return Number.isNaN(ms) ? found : `${timeOf(ms)} on ${dayOf(ms)}`;
+});
+
+/** Prepares a server's sentence. A figure and its unit stay on one line. */
+export const unbroken = text => localTimes(text).replace(/(\d) (?=(s|min|h|d|%|[KMGTPE]?i?B)(?!\w))/g, '$1\u00a0');
 
 /** One word for a POSIX shell. */
 export const quoted = word => (/^[\w./:,=%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
@@ -64,11 +72,9 @@ async function copy(event, text) {
   setTimeout(() => button.classList.remove('done'), 1500);
 }
 
-/** Whoever gives up data should not do so by one click in a hurry. */
-const GIVES_UP_DATA = /^stowage em remove\b/;
-
-export const command = text => GIVES_UP_DATA.test(text)
-  ? html`<span class="command grave"><code>${text}</code><span class="caution">gives up data</span></span>`
+/** A command with a caution gives up data or is incomplete, so it must not run by one click in a hurry. */
+export const command = (text, caution = '') => caution
+  ? html`<span class="command ${caution === 'gives up data' ? 'grave' : ''}"><code>${text}</code><span class="caution">${caution}</span></span>`
   : html`<span class="command"><code>${text}</code><button type="button" title="Copy" aria-label="Copy: ${text}" @click=${event => copy(event, text)}>
     <svg viewBox="0 0 16 16" aria-hidden="true"><path class="sheets" d="M5.5 5.5h8v8h-8zM10.5 3v-.5h-8v8H3"/><path class="tick" d="M3 8.5l3.5 3.5 6.5-7.5"/></svg></button></span>`;
 

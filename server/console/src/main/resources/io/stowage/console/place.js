@@ -1,6 +1,6 @@
 // A zone, rack, node or chunk, opened over the page. Which one stands in the address, so that it can be sent to somebody.
 import {html, nothing} from './lit-html.js';
-import {bar, bytes, capital, changed, command, count, duration, percent} from './parts.js';
+import {bar, bytes, capital, changed, command, count, duration, percent, unbroken} from './parts.js';
 import {MARKS, shareOf, troubleOf} from './fleet.js';
 import {tryOut} from './whatif.js';
 
@@ -43,18 +43,18 @@ function table(parts) {
     ${parts.length > rowCount ? html`<button type="button" @click=${() => { rowCount += ROWS; changed(); }}>Show more of ${count(parts.length)}</button>` : nothing}`;
 }
 
-function facts(each, nowMs, inThePast) {
+function facts(each, nowMs, {inThePast, oldSince}) {
   const findings = new Set((each.chunks ?? [each]).flatMap(chunk => chunk.findings));
   return [
     ['State', capital(stateOf(each))],
-    ['Findings', [...findings].map(finding => html`<div>${finding.reason}</div>`)],
+    ['Findings', [...findings].map(finding => html`<div>${unbroken(finding.reason)}</div>`)],
     ['Used', holds(each) && `${bytes(each.allocated)} of ${bytes(each.capacity)}, ${percent(shareOf(each), 1)}`],
     ['Performance', each.fast && `${bytes(each.fastAllocated)} of ${bytes(each.fast)}`],
     ['Chunks', each.chunks && count(each.chunks.length)],
     ['Address', each.ip ?? (each.port && `${each.parent.ip}, port ${each.port}`)],
     ['Brick', each.brick],
     ['Pool', each.pool],
-    ['Last seen', each.kind === 'chunk' && (each.heardMs ? `${duration(nowMs - each.heardMs)} ${inThePast ? 'before' : 'ago'}` : 'never')],
+    ['Last seen', each.kind === 'chunk' && (each.heardMs ? `${duration(nowMs - each.heardMs)} ${inThePast || oldSince ? 'before' : 'ago'}` : 'never')],
     ['More', each.id && command(inThePast?.(`${each.kind} show ${each.id}`) ?? `stowage ${each.kind} show ${each.id}`)],
   ].filter(([, value]) => value && value.length !== 0);
 }
@@ -69,17 +69,18 @@ function close() {
   changed();
 }
 
-function details(each, nowMs, inThePast) {
+function details(each, nowMs, time) {
   const ask = field => () => { close(); tryOut({[field]: planned(each)}); };
   return html`
-    <dl>${facts(each, nowMs, inThePast).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
-    ${inThePast ? nothing : html`
+    ${time.oldSince ? html`<p class="failed">These figures are ${duration(Date.now() - time.oldSince)} old, and may no longer be true.</p>` : nothing}
+    <dl>${facts(each, nowMs, time).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
+    ${time.inThePast ? nothing : html`
       <p class="actions"><button type="button" @click=${ask('drain')}>What if it is drained?</button><button type="button" @click=${ask('lose')}>What if it is lost?</button></p>`}
     ${each[BELOW[each.kind]]?.length ? table(each[BELOW[each.kind]]) : nothing}`;
 }
 
-/** For a past state, `inThePast` makes a command line that asks for that state. */
-export function place(fleet, nowMs, inThePast) {
+/** For a past state, `time.inThePast` makes a command line that asks for it. `time.oldSince` dates figures that are no longer updated. */
+export function place(fleet, nowMs, time) {
   const each = isAsked() ? find(fleet) : undefined;
   return html`
     <dialog id="place" aria-labelledby="place-name" @cancel=${event => { event.preventDefault(); close(); }} @click=${event => event.target.id === 'place' && close()}>
@@ -90,7 +91,7 @@ export function place(fleet, nowMs, inThePast) {
             <button type="button" @click=${close}>Close</button>
           </div>
           ${each?.parent ? html`<p class="dim">In ${ancestors(each).map((above, i) => html`${i ? ' › ' : ''}<a href=${above.link}>${above.kind} ${above.name}</a>`)}</p>` : nothing}
-          ${each ? details(each, nowMs, inThePast) : nothing}
+          ${each ? details(each, nowMs, time) : nothing}
         </div>` : nothing}
     </dialog>`;
 }

@@ -1,6 +1,6 @@
 // Chooses a point in the history: a slider, buttons for the nearest events, and a field for a typed time.
 import {html, nothing} from './lit-html.js';
-import {capital, dayOf, timeOf, ZONE} from './parts.js';
+import {capital, dayOf, timeOf, unbroken, ZONE} from './parts.js';
 
 const STEPS = 500;
 
@@ -49,7 +49,7 @@ export function slider(summary, {cursorMs, position, isReplaying, typingError}, 
           <input name="at" aria-label="Go to a time or position" placeholder="Go to, e.g. 03:10" maxlength="80" autocomplete="off" enterkeyhint="go">
         </form>
       </div>
-      <div role="status">${typingError ? html`<p class="failed">${capital(typingError)}</p>` : nothing}</div>
+      <div role="status">${typingError ? html`<p class="failed">${unbroken(capital(typingError))}</p>` : nothing}</div>
       <input id="slider" type="range" max=${STEPS} aria-label="Time" aria-valuetext="${timeOf(cursorMs)}, ${dayOf(cursorMs)}"
         @input=${event => goTo(pointAt(summary, event.target.valueAsNumber / STEPS))}>
     </section>`;

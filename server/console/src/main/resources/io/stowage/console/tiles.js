@@ -1,6 +1,6 @@
 // The cards for free space, survival, rebuild headroom, moves, tiers and locality. Each shows one answer, and folds the other figures away.
 import {html, nothing} from './lit-html.js';
-import {bar, bytes, capital, count, percent, unbroken} from './parts.js';
+import {bar, bytes, capital, command, count, percent, unbroken} from './parts.js';
 
 /** The parts of the raw capacity besides the used and free space. */
 const UNUSABLE = [
@@ -42,15 +42,19 @@ function freeSpace({userData, fill, limits}) {
     ${bar([['used', fill.usedBytes]], fill.usableBytes)}
     ${fill.usableBytes ? words([`${percent(fill.usedBytes / fill.usableBytes)} of usable space used`]) : nothing}
     ${words(limits, 'failed')}
-    ${details(html`${words(alternatives.map(each => `or ${each} replicas`))}${breakdown(fill)}`)}`;
+    ${details(html`${words(alternatives.map(each => `or ${each}${each.endsWith(' at 2') ? ' replicas' : ''}`))}${breakdown(fill)}`)}`;
 }
 
-function survives({survives: brief, survival}) {
+function survives(pool) {
+  return html`${survivedFailures(pool)}${words(pool.rule ? [pool.rule] : [], pool.survival?.ruleUnmet ? 'failed' : 'dim')}`;
+}
+
+function survivedFailures({survives: brief, survival}) {
   if (!survival) {
     return nothing;
   }
   const isAtRisk = survival.unreadable || survival.dependOnOne.chunks || survival.movesWaiting || survival.movesRefused;
-  const headline = html`<p class="big">${capital(brief).replace(/(\d) /g, '$1\u00a0')}</p>`;
+  const headline = html`<p class="big">${capital(brief === 'no failure' ? 'not even one' : brief).replace(/(\d) /g, '$1\u00a0')}</p>`;
   if (!survival.text) {
     return headline;
   }
@@ -79,7 +83,7 @@ function move({name, timeLeft, movedBytes, leftBytes, missing, blockedBy, limits
       ${timeLeft ? words([timeText], 'dim time-left') : nothing}
       ${movedBytes + leftBytes ? bar([['moved', movedBytes]], movedBytes + leftBytes) : nothing}
       ${missing ? html`${words([`${count(missing, 'segment')} missing`])}${details(words(lines))}` : words(lines)}
-      ${limits.map(({cause, remedy}) => html`${blockedBy ? nothing : words([`limit: ${cause}`], 'limit')}${words([remedy])}`)}
+      ${limits.map(({cause, remedy, command: line}) => html`${blockedBy ? nothing : words([`limit: ${cause}`], 'limit')}${words([remedy])}${line ? html`<p>${command(line)}</p>` : nothing}`)}
     </div>`;
 }
 

@@ -13,7 +13,7 @@ const finding = item => html`
       ${item.places.length ? html`
         <dt>Where</dt><dd><ul class="places">${item.places.map(place)}${item.more ? html`<li>and ${count(item.more)} more</li>` : nothing}</ul></dd>` : nothing}
       <dt>Effect</dt><dd>${item.effect} <span class="code">${item.code}</span>${item.consequences.map(consequence)}</dd>
-      ${item.hint.length ? html`<dt>What to do</dt><dd class="hint">${item.hint.map(part => (part.isCommand ? command(part.text) : part.text))}</dd>` : nothing}
+      ${item.hint.length ? html`<dt>What to do</dt><dd class="hint">${item.hint.map(part => (part.isCommand ? command(part.text, part.caution) : part.text))}</dd>` : nothing}
     </dl>
   </article>`;
 

@@ -1,24 +1,40 @@
 // 'stowage plan' as a form, and its JSON as a picture.
 import {html, nothing} from './lit-html.js';
-import {bar, bytes, capital, changed, command, count, key, percent, progress, quoted, unbroken} from './parts.js';
+import {bar, bytes, capital, changed, command, count, key, percent, progress, quoted, timeOf, unbroken} from './parts.js';
+import {troubleOf} from './fleet.js';
 import {ask} from './server.js';
 
-const FIELDS = [['add', 'Add', '1 disk to each node'], ['drain', 'Drain', 'n1,n2 or rack r1'], ['lose', 'Lose', 'rack, or a name'], ['grow', 'Grow by', '2 TiB a day']];
-const EXAMPLES = [['Lose a node', {lose: 'node'}], ['Add disks', {add: '1 disk to each node'}], ['Grow 1 TiB a day', {grow: '1 TiB a day'}]];
+const FIELDS = [['add', 'Add', '1 disk to each node'], ['drain', 'Drain', 'n1,n2 or rack r1'], ['lose', 'Lose', 'rack, or a name'], ['grow', 'Grow by', '2 TiB a day'],
+  ['redundancy', 'Redundancy, if not known', '3 or 4+2']];
+
+/** With several pools, new disks must name theirs. */
+function examples(pools) {
+  const names = new Set(pools.map(({name}) => name));
+  const add = `1 disk to each node${names.size > 1 ? ` in pool ${pools[0].name}` : ''}`;
+  return [['Lose a node', {lose: 'node'}], ['Add disks', {add}], ['Grow 1 TiB a day', {grow: '1 TiB a day'}]];
+}
 
 let state = {};
+let wanted = null; // the latest question
+let basis = ''; // the chunks and their states, on which an answer rests
 
 const form = () => document.getElementById('plan');
 
+/** Keeps one request in flight. A question that is asked meanwhile replaces the earlier one. */
 async function submit(event) {
   event.preventDefault();
+  wanted = [...new FormData(form())].map(([name, words]) => [name, words.trim()]).filter(([, words]) => words);
   if (state.waits) {
     return;
   }
-  const asked = [...new FormData(form())].map(([name, words]) => [name, words.trim()]).filter(([, words]) => words);
   const wait = waits => { state = {waits}; changed(); };
   wait('Trying it on a copy of the cluster …');
-  state = {asked, ...(await ask([['ask', 'plan'], ...asked], () => wait('Waiting for another query to finish …')))};
+  let result;
+  while (result?.asked !== wanted) {
+    const question = {asked: wanted, askedMs: Date.now(), basis};
+    result = {...question, ...(await ask([['ask', 'plan'], ...question.asked], () => wait('Waiting for another query to finish …')))};
+  }
+  state = result;
   changed();
 }
 
@@ -62,11 +78,14 @@ function pool(each, isOneOfMany) {
     ${stand('Today', each.before, whole)}${stand('After', each.after, whole)}${each.after && each.roomDays !== null ? outlook(each) : nothing}`;
 }
 
-function outcome({asked, answer: {whatIf, understood}}) {
+function outcome({asked, askedMs, basis: then, answer: {whatIf, understood}}) {
   const options = asked.map(([name, words]) => `--${name} ${quoted(words)}`).join(' ') || '--balance';
   const isSafe = whatIf.feasible && whatIf.pools.every(each => !each.loss || (each.loss.lostForGood !== 'POSSIBLE' && !each.before.assumedSpread.contradicted));
+  const isOld = then !== basis;
   return html`
-    <p class="outcome ${isSafe ? 'ok' : 'error'}">${unbroken(whatIf.verdict)}</p>
+    <p class="dim asked">Asked at ${timeOf(askedMs)}: ${asked.map(each => each.join(' ')).join('; ') || 'balance'}</p>
+    ${isOld ? html`<p class="failed">The cluster has changed since. Try it again.</p>` : nothing}
+    <p class="outcome ${isOld ? 'unknown' : isSafe ? 'ok' : 'error'}">${unbroken(whatIf.verdict)}</p>
     <ul class="notes dim">${[...whatIf.changes, ...understood.notes].map(each => html`<li>${capital(each)}</li>`)}</ul>
     ${whatIf.pools.map(each => pool(each, whatIf.pools.length > 1))}
     <ul class="legend">${key('used', 'data')}${key('free', 'free for new data')}${key('', 'reserve, or out of use')}</ul>
@@ -74,7 +93,12 @@ function outcome({asked, answer: {whatIf, understood}}) {
     <p class="dim">In full: ${command(`stowage plan ${options}`)}</p>`;
 }
 
-export const whatIf = () => html`
+export function whatIf({fleet, cluster}) {
+  basis = `${fleet.chunks.length} ${troubleOf(fleet)}`;
+  return card(cluster.pools);
+}
+
+const card = pools => html`
   <section class="card" aria-labelledby="what-if">
     <div>
       <h2 id="what-if">What if</h2>
@@ -85,7 +109,7 @@ export const whatIf = () => html`
         </div>
         <p class="actions">
           <button type="submit" class="main">Try it</button>
-          ${EXAMPLES.map(([words, asked]) => html`<button type="button" class="quiet" @click=${() => tryOut(asked)}>${words}</button>`)}
+          ${examples(pools).map(([words, asked]) => html`<button type="button" class="quiet" @click=${() => tryOut(asked)}>${words}</button>`)}
         </p>
       </form>
     </div>

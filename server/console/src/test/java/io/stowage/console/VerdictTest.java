@@ -19,14 +19,17 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class VerdictTest {
     @Test
-    void shouldCountProblemsThatNeedAttention() {
+    void shouldLeadWithARiskToDataOrCountTheProblems() {
         assertThat(verdict().title()).isEqualTo("Healthy");
         assertThat(verdict(HealthCode.CHUNK_REMOVING).title()).isEqualTo("Planned work is under way");
         assertThat(verdict(HealthCode.CHUNK_LOST, HealthCode.CHUNK_REMOVING).title())
                 .isEqualTo("1 problem needs attention");
         assertThat(verdict(HealthCode.DATA_LOST, HealthCode.CHUNK_LOST))
                 .extracting(Verdict::tone, Verdict::title)
-                .containsExactly("error", "2 problems need attention");
+                .containsExactly("error", "Data is lost");
+        assertThat(verdict(HealthCode.DATA_AT_RISK, HealthCode.CHUNK_LOST))
+                .extracting(Verdict::tone, Verdict::title, Verdict::lead)
+                .containsExactly("error", "Data is on its last copy", "2 problems need attention.");
     }
 
     @Test

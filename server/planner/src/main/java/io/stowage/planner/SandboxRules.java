@@ -35,7 +35,9 @@ public final class SandboxRules {
                     || row.layouts().stream()
                             .anyMatch(layout -> layout.width() == redundancy.segments() && !layout.known())) {
                 fleet.layout(
-                        row.pool(), row.tier(), new LayoutRow(redundancy.segments(), redundancy.tolerated(), true));
+                        row.pool(),
+                        row.tier(),
+                        new LayoutRow(redundancy.segments(), redundancy.tolerated(), true, LayoutRow.NOT_MEASURED));
             }
         }
     }

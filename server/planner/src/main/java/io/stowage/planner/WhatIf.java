@@ -3,6 +3,7 @@ package io.stowage.planner;
 import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.common.text.Page;
 import io.stowage.common.text.ToolException;
+import io.stowage.planner.inventory.Redundancy;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -39,11 +40,16 @@ public record WhatIf(
     /**
      * Returns what {@code plan --json} would print for a server's state, which is left unchanged.
      *
+     * @param redundancy as for {@code --redundancy}; blank if it is not given.
      * @throws ToolException if an option cannot be parsed or resolved.
      */
-    public Object evaluate(final BlockingQueries state) {
+    public Object evaluate(final BlockingQueries state, final String redundancy) {
+        final Redundancy given = redundancy.isBlank() ? null : Redundancy.parse(redundancy);
         try (Sandbox sandbox = StateCopy.ofServer(state)) {
-            return page(sandbox, InventorySummary.of("this server", sandbox, null), Instant.now())
+            if (given != null) {
+                SandboxRules.assume(sandbox, _ -> given);
+            }
+            return page(sandbox, InventorySummary.of("this server", sandbox, given), Instant.now())
                     .json();
         }
     }

@@ -83,6 +83,10 @@ final class ApplicationFindings {
                 policies(rows, "the extents would not meet SURVIVE_LOSS_OF")
                         .withHint(
                                 "give those volumes more redundancy, add space in the failure domains that lack it, or lower the rule");
+            case FIXED_PROPERTY ->
+                policies(rows, "existing extents keep their pool and segment size, and thin ones stay thin")
+                        .withHint(
+                                "copy the data to a new volume, or restore the policy; the extent manager's log names an extent");
             default -> policies(rows, "the extent manager's log has the cause");
         };
     }

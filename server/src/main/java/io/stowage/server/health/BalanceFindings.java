@@ -4,6 +4,7 @@ import io.stowage.client.blocking.internal.BalanceRow;
 import io.stowage.client.blocking.internal.TargetRow;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates the findings for pools that stay unbalanced although balancing is not paused. */
@@ -21,7 +22,8 @@ final class BalanceFindings {
                                 Stream.concat(MoveText.nonMovers(seen.moves().movers()).stream(), refused(row, seen))
                                         .toList())
                         .withHint(MoveText.remedy(row.state(), row.pool(), seen.settings())
-                                + "; 'stowage rebalance pause' if the imbalance is acceptable"));
+                                + "; 'stowage rebalance pause' if the imbalance is acceptable")
+                        .naming("CHUNK", unusable(row, seen)));
             }
         }
     }
@@ -41,6 +43,15 @@ final class BalanceFindings {
                         && !MoveText.nonMovers(seen.moves().movers()).isEmpty();
             default -> false;
         };
+    }
+
+    /** Returns one list of the pool's chunks that take no part in moves, or nothing. */
+    private static List<String> unusable(final BalanceRow row, final Observation seen) {
+        final String ids =
+                seen.fleet().chunks(chunk -> chunk.pool() == row.pool() && !Fill.takesNewData(chunk)).stream()
+                        .map(chunk -> Integer.toUnsignedString(chunk.chunk()))
+                        .collect(Collectors.joining(","));
+        return ids.isEmpty() ? List.of() : List.of(ids);
     }
 
     private static Stream<Concern> refused(final BalanceRow row, final Observation seen) {

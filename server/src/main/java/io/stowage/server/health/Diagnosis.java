@@ -2,7 +2,6 @@ package io.stowage.server.health;
 
 import io.stowage.client.ResultText;
 import io.stowage.client.blocking.ChunkRow;
-import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.client.blocking.internal.SilentChunk;
 import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.AdminState;
@@ -20,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongFunction;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,15 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The health findings of a cluster, most severe first. All checks of an {@link Observation} start here. */
 public record Diagnosis(List<Finding> findings) {
-    /** The share of its usable space at which a pool is nearly full, and there is still time to add chunks. */
-    static final double NEARLY_FULL = 0.85;
-
-    /**
-     * The share of its usable space at which a pool is full. Some chunks are full by then, and wide extents cannot be
-     * placed.
-     */
-    private static final double FULL = 0.95;
-
     /** The clock skew to warn about. It exceeds what the tick interval, a busy server and network delay can explain. */
     private static final long MAX_CLOCK_SKEW_MS = 10_000;
 
@@ -82,14 +72,17 @@ public record Diagnosis(List<Finding> findings) {
             RecoveryFindings.addMissing(findings, seen);
             addNetwork(findings, seen);
             UnprotectedFindings.add(findings, seen);
-            addSpace(findings, seen);
+            SpaceFindings.add(findings, seen);
             BalanceFindings.add(findings, seen);
             TierFindings.add(findings, seen.tiers(), seen.settings());
         }
         DirectoryFindings.add(findings, seen);
         MemoryFindings.add(findings, seen);
         Causes.attribute(findings, seen);
-        findings.sort(Comparator.comparing(Finding::level).reversed());
+        findings.sort(Comparator.comparing(
+                        (final Finding finding) -> !Risk.of(finding.code()).isToData())
+                .thenComparing(Finding::level, Comparator.reverseOrder())
+                .thenComparing(finding -> Risk.of(finding.code())));
         return new Diagnosis(List.copyOf(findings));
     }
 
@@ -110,7 +103,10 @@ public record Diagnosis(List<Finding> findings) {
 
     /** Returns the level of the most severe finding, or OK if there is none. */
     public Level level() {
-        return findings.isEmpty() ? Level.OK : findings.getFirst().level();
+        return findings.stream()
+                .map(Finding::level)
+                .max(Comparator.naturalOrder())
+                .orElse(Level.OK);
     }
 
     /** Returns the overall level and all findings, for JSON output. */
@@ -239,14 +235,23 @@ public record Diagnosis(List<Finding> findings) {
         }
         final long lostAtMs =
                 unresponsive.stream().mapToLong(SilentChunk::lostAtMs).min().orElse(0);
+        final Set<Integer> ids = unresponsive.stream().map(SilentChunk::chunk).collect(Collectors.toSet());
+        final Outage outage = new Outage(seen.fleet(), seen.fleet().chunks(chunk -> ids.contains(chunk.chunk())));
+        final String hint = switch (code) {
+            case MASS_FAILURE -> "check network and power; if the chunks are permanently gone, " + outage.declareLost();
+            case CHUNK_SILENT ->
+                code.hint() + "; if they are permanently gone, " + outage.declareLost() + " starts the rebuild now";
+            default -> code.hint();
+        };
         findings.add(Finding.of(
                         code,
                         Figures.count(unresponsive.size(), "chunk") + " unresponsive" + how + ", declared lost "
-                                + when(lostAtMs, seen.status().timeMs()),
+                                + when(lostAtMs, seen.status().timeMs()) + outage.clause(),
                         unresponsive.stream()
                                 .map(chunk -> Concern.of(
                                         "chunk", chunk.chunk(), seen.fleet().chunkName(chunk.chunk())))
                                 .toList())
+                .withHint(hint)
                 .naming(
                         "NODE",
                         unresponsive.stream()
@@ -289,179 +294,6 @@ public record Diagnosis(List<Finding> findings) {
                     Figures.count(seen.steering().nodesBehindUplinks(), "node")
                             + " in racks that other racks can barely reach",
                     List.of()));
-        }
-    }
-
-    /**
-     * One pool's part in a space finding. {@code brief} is the summary if no other pool is affected, and {@code remedy}
-     * says what would clear the finding, or is empty if unknown.
-     */
-    private record PoolIssue(Concern pool, String brief, String remedy) {
-        static PoolIssue of(final HeadroomRow row, final String brief, final String detail) {
-            return new PoolIssue(new Concern("pool", row.pool(), row.name() + ", " + row.tier(), detail), brief, "");
-        }
-
-        /**
-         * Returns a copy whose remedy estimates the capacity to add, or the data to delete, to get below 85 % of the
-         * usable space; {@code otherwise} is appended as a further option. Assumes that usable space is proportional to
-         * capacity. Returns this object if nothing is usable.
-         *
-         * @param addition turns the estimated capacity into the words for it.
-         */
-        PoolIssue withRemedy(
-                final long usedBytes,
-                final long usableBytes,
-                final long capacityBytes,
-                final LongFunction<String> addition,
-                final String otherwise) {
-            if (usableBytes == 0) {
-                return this;
-            }
-            final double allowed = NEARLY_FULL * usableBytes;
-            return new PoolIssue(
-                    pool,
-                    brief,
-                    addition.apply((long) (capacityBytes * (usedBytes / allowed - 1))) + ", or "
-                            + Figures.bytes((long) (usedBytes - allowed)) + " less data, including replicas"
-                            + otherwise);
-        }
-    }
-
-    private static void addSpace(final List<Finding> findings, final Observation seen) {
-        final List<PoolIssue> full = new ArrayList<>();
-        final List<PoolIssue> nearlyFull = new ArrayList<>();
-        final List<PoolIssue> exposed = new ArrayList<>();
-
-        int unavailable = 0;
-        for (final HeadroomRow row : seen.headroom()) {
-            if (row.chunks() == 0) {
-                continue;
-            }
-            final Fill fill = Fill.of(row, seen.fleet());
-            final double share = fill.share();
-            final long capacity = fill.rawBytes() - fill.lostBytes();
-            final @Nullable ThinSpace thin = seen.thinSpace(row).orElse(null);
-            final SurvivalSpace survival = seen.survivalSpace();
-            if (survival.protectsNothing(row)) {
-                // SURVIVAL_IMPOSSIBLE says why nothing fits. More free space would not help.
-                addExposed(exposed, row, seen);
-                continue;
-            }
-            if (share >= FULL && fill.isMostlyUnavailable()) {
-                unavailable++;
-                full.add(PoolIssue.of(
-                        row, "lacks space for new data, because too many of its chunks are unavailable", fill.text()));
-            } else if (thin != null && thin.share() >= NEARLY_FULL) {
-                (Math.max(share, thin.share()) >= FULL ? full : nearlyFull)
-                        .add(PoolIssue.of(
-                                        row,
-                                        "takes " + thin.availableText() + ", and " + Figures.bytes(row.newBytes())
-                                                + " of thick",
-                                        thin.why() + "; for thick data " + fill.text())
-                                .withRemedy(
-                                        thin.usedBytes(),
-                                        thin.usableBytes(),
-                                        capacity,
-                                        bytes -> survival.thinAddition(row, seen.fleet(), bytes),
-                                        ", or a higher " + thin.limit()));
-            } else if (share >= NEARLY_FULL) {
-                (share >= FULL ? full : nearlyFull)
-                        .add(PoolIssue.of(
-                                        row,
-                                        "takes "
-                                                + (row.newBytes() == 0
-                                                        ? "no"
-                                                        : "only " + Figures.bytes(row.newBytes()) + " of")
-                                                + " new data",
-                                        fill.text() + whyFull(row, seen))
-                                .withRemedy(
-                                        fill.usedBytes(),
-                                        fill.usableBytes(),
-                                        capacity,
-                                        bytes -> survival.addition(row, seen.fleet(), bytes, (long)
-                                                (fill.usedBytes() * (1 / NEARLY_FULL - 1))),
-                                        ""));
-            }
-            addExposed(exposed, row, seen);
-        }
-        addFragmented(full, nearlyFull, seen);
-        addPools(findings, HealthCode.POOL_FULL, full, "are full");
-        if (unavailable > 0 && unavailable == full.size()) {
-            // During an outage, advice to free space would make operators delete data needlessly.
-            findings.add(
-                    findings.removeLast()
-                            .withHint(
-                                    "the disks are not full: bring back the chunks that are unresponsive, lost or in maintenance, which 'stowage chunk list' shows; data stored only there is unreadable until then"));
-        }
-        addPools(findings, HealthCode.POOL_NEARLY_FULL, nearlyFull, "are nearly full");
-        addPools(findings, HealthCode.REBUILD_IMPOSSIBLE, exposed, "could not rebuild all that may be lost");
-    }
-
-    /** Returns what limits a nearly full pool tier beyond its totals, as clauses that each begin with a semicolon. */
-    private static String whyFull(final HeadroomRow row, final Observation seen) {
-        final List<String> limits = seen.ruleLimits(row);
-        if (!limits.isEmpty()) {
-            return "; " + String.join("; ", limits);
-        }
-        return row.newBytes() + row.keptBytes() == 0 ? "; " + noSpaceText(seen) : "";
-    }
-
-    private static void addExposed(final List<PoolIssue> exposed, final HeadroomRow row, final Observation seen) {
-        final @Nullable WorstLoss loss = seen.worstLoss(row);
-        if (loss == null && !PoolFreeSpace.canRebuildChunk(row)) {
-            exposed.add(PoolIssue.of(row, "could not rebuild a lost chunk", "not even one chunk could be rebuilt"));
-        } else if (loss != null && loss.needsWarning()) {
-            exposed.add(PoolIssue.of(
-                    row, "could not rebuild all that may be lost", loss.text(seen.hasUnreachableChunks())));
-        }
-    }
-
-    /**
-     * Adds to {@code full}, and removes from {@code nearlyFull}, each pool tier in which too few nodes have space for
-     * an extent, whatever its total free space. Skips pools with chunks that are too small, which have their own
-     * finding.
-     */
-    private static void addFragmented(
-            final List<PoolIssue> full, final List<PoolIssue> nearlyFull, final Observation seen) {
-        for (final HeadroomRow row : seen.headroom()) {
-            if (row.chunks() == 0
-                    || !seen.takesNoExtent(row)
-                    || IdleFindings.hasTooSmall(seen, row.pool())
-                    || seen.survivalSpace().protectsNothing(row)) {
-                continue;
-            }
-            final PoolIssue pool = PoolIssue.of(row, "takes no new data", noSpaceText(seen));
-            final Predicate<PoolIssue> isSame =
-                    other -> other.pool().name().equals(pool.pool().name());
-            if (full.stream().noneMatch(isSame)) {
-                nearlyFull.removeIf(isSame);
-                full.add(pool);
-            }
-        }
-    }
-
-    private static String noSpaceText(final Observation seen) {
-        return "too few nodes have space for an extent of "
-                + Figures.bytes(seen.extent().bytes());
-    }
-
-    private static void addPools(
-            final List<Finding> findings, final HealthCode code, final List<PoolIssue> pools, final String how) {
-        if (!pools.isEmpty()) {
-            final String remedies = pools.stream()
-                    .filter(each -> !each.remedy().isEmpty())
-                    .map(each -> ". To get below 85 %, "
-                            + (pools.size() == 1 ? "it" : "pool " + each.pool().name() + ',') + " needs "
-                            + each.remedy())
-                    .collect(Collectors.joining());
-            findings.add(Finding.of(
-                            code,
-                            pools.size() == 1
-                                    ? "pool " + pools.getFirst().pool().name() + ", "
-                                            + pools.getFirst().brief()
-                                    : pools.size() + " tiers of pools " + how,
-                            pools.stream().map(PoolIssue::pool).toList())
-                    .withHint(code.hint() + remedies));
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param level its severity.
  * @param summary a one-line description of this occurrence.
  * @param concerns the affected objects; empty for the cluster as a whole.
- * @param hint what to do. The placeholders CHUNK, NODE and EM are filled in if exactly one such object is affected.
+ * @param hint what to do. The placeholders CHUNK, NODE and EM are filled in with the first such object.
  * @param cause the code of the finding that fully explains this one, or null.
  */
 public record Finding(
@@ -24,15 +25,16 @@ public record Finding(
         List<Concern> concerns,
         String hint,
         @Nullable HealthCode cause) {
+    private static final String LIKEWISE = "; likewise for the others";
+
     /**
-     * Copies the list of affected objects, and replaces CHUNK, NODE or EM in the hint if exactly one such object is
-     * affected.
+     * Copies the list of affected objects, and replaces CHUNK, NODE or EM in the hint by the first of its kind.
      */
     public Finding {
         concerns = List.copyOf(concerns);
-        hint = named(hint, "CHUNK", only(concerns, "chunk", chunk -> Integer.toUnsignedString(chunk.id())));
-        hint = named(hint, "NODE", only(concerns, "node", node -> inCommand(node.name(), node.id())));
-        hint = named(hint, "EM", only(concerns, "extent manager", em -> Integer.toUnsignedString(em.id())));
+        hint = named(hint, "CHUNK", ofKind(concerns, "chunk", chunk -> Integer.toUnsignedString(chunk.id())));
+        hint = named(hint, "NODE", ofKind(concerns, "node", node -> inCommand(node.name(), node.id())));
+        hint = named(hint, "EM", ofKind(concerns, "extent manager", em -> Integer.toUnsignedString(em.id())));
     }
 
     /** Creates a finding that is not attributed to another finding. */
@@ -60,7 +62,7 @@ public record Finding(
                 : Integer.toUnsignedString(id);
     }
 
-    private static List<String> only(
+    private static List<String> ofKind(
             final List<Concern> concerns, final String kind, final Function<Concern, String> name) {
         return concerns.stream()
                 .filter(each -> each.kind().equals(kind))
@@ -69,9 +71,12 @@ public record Finding(
     }
 
     private static String named(final String hint, final String word, final List<String> names) {
-        return names.size() == 1
-                ? hint.replaceAll("\\b" + word + "\\b", Matcher.quoteReplacement(names.getFirst()))
-                : hint;
+        final Pattern placeholder = Pattern.compile("(?<!MIN_SPREAD )\\b" + word + "\\b");
+        if (names.isEmpty() || !placeholder.matcher(hint).find()) {
+            return hint;
+        }
+        return placeholder.matcher(hint).replaceAll(Matcher.quoteReplacement(names.getFirst()))
+                + (names.size() == 1 || hint.endsWith(LIKEWISE) ? "" : LIKEWISE);
     }
 
     /** Returns a copy with a more specific hint. */
@@ -84,8 +89,8 @@ public record Finding(
     }
 
     /**
-     * Returns a copy whose hint has the placeholder {@code word} replaced by the only element of {@code names}; with
-     * none or several, the hint is unchanged. This is for objects that the finding does not list, such as the node of
+     * Returns a copy whose hint has the placeholder {@code word} replaced by the first of {@code names}; with
+     * none, the hint is unchanged. This is for objects that the finding does not list, such as the node of
      * its chunks.
      */
     Finding naming(final String word, final List<String> names) {

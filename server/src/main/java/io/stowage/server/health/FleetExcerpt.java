@@ -49,11 +49,18 @@ final class FleetExcerpt {
         if (!excerpt.chunks.isEmpty()) {
             excerpt.addNodes(new FleetQueries(state).problems().nodes());
         }
+        if (Outage.mayIncludeARack(excerpt.fleet())) {
+            excerpt.addNodes(state.nodes());
+        }
         faults.forEach(fault -> excerpt.addChunk(chunkOf(fault)));
         excerpt.addWorstLosses();
         excerpt.addRuledPools();
         excerpt.addMissingNodes(faults);
-        return new Fleet(List.copyOf(excerpt.chunks.values()), List.copyOf(excerpt.nodes.values()), state.pools());
+        return excerpt.fleet();
+    }
+
+    private Fleet fleet() {
+        return new Fleet(List.copyOf(chunks.values()), List.copyOf(nodes.values()), state.pools());
     }
 
     private static boolean needsAllChunks(final TroubleRow fault) {
@@ -90,7 +97,7 @@ final class FleetExcerpt {
         final SurvivalSpace survival = SurvivalSpace.of(state);
         for (final HeadroomRow tier : new CapacityQueries(state).headroom()) {
             final boolean mayBeNearlyFull =
-                    tier.allocatedBytes() >= Diagnosis.NEARLY_FULL * (tier.allocatedBytes() + tier.newBytes());
+                    tier.allocatedBytes() >= SpaceFindings.NEARLY_FULL * (tier.allocatedBytes() + tier.newBytes());
             survival.of(tier.pool(), tier.tier())
                     .filter(row -> UnprotectedFindings.applies(row) || (survival.limitsDomains(row) && mayBeNearlyFull))
                     .ifPresent(row -> addChunks(new FleetQueries(state).selected(Selection.POOL, row.pool())));

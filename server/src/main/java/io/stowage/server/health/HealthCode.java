@@ -14,7 +14,7 @@ public enum HealthCode {
             Level.ERROR),
     MEMBER_SILENT(
             "A cluster member does not respond, or has not joined the leader. Error: no majority responds, and the cluster is unavailable.",
-            "start the members that are down, and check that this machine can reach all members; 'stowage cluster status' lists them. If one is running, see its log, and check the firewalls between the members. If a majority is permanently lost, 'stowage cluster restore'",
+            "start the members that are down, and check that this machine can reach all members; 'stowage cluster status' lists them. If one is running, see its log, and check the firewalls between the members. If a majority is permanently lost, 'stowage cluster restore --from BACKUP'",
             Level.WARN,
             Level.ERROR),
     SERVER_DISK_FULL(
@@ -96,7 +96,7 @@ public enum HealthCode {
 
     NO_CHUNKS(
             "No chunk is registered yet.",
-            "start 'stowage agent' on the storage nodes, with their disks in agent.chunk-directories",
+            "start the agent on the storage nodes, with their disks in agent.chunk-directories",
             Level.WARN),
     REPORT_REFUSED(
             "The space reports of running extent managers are refused, so their usage is counted incorrectly. Error: nothing is placed until the reports are accepted.",
@@ -169,7 +169,7 @@ public enum HealthCode {
             Level.WARN),
     MASS_FAILURE(
             "So many chunks are unresponsive at once that the network or power may have failed. They are declared lost later than usual.",
-            "check network and power; if the chunks are permanently gone, 'stowage chunk declare-lost CHUNK'",
+            "check network and power; if the chunks are permanently gone, 'stowage node declare-lost --rack RACK'",
             Level.WARN),
     MAINTENANCE(
             "Chunks are unresponsive while their node is in maintenance. They are not declared lost until it ends.",
@@ -214,7 +214,7 @@ public enum HealthCode {
             Level.WARN),
     CHUNK_EMPTIED(
             "Chunks that are being removed are now empty.",
-            "'stowage chunk complete-removal CHUNK', or repeat the command that started the replacement or removal; then the disk can be pulled, unless it holds other chunks. Remove a drained node with 'stowage node remove'",
+            "'stowage chunk complete-removal CHUNK', or repeat the command that started the replacement or removal; then the disk can be pulled, unless it holds other chunks. A node without chunks can then be removed too",
             Level.WARN),
     CHUNK_FAULTY(
             "Chunks report an error in their disk or daemon.",
@@ -268,6 +268,10 @@ public enum HealthCode {
             "Extent managers report extents with too few segments that are current and reachable. The data returns with its chunks.",
             "bring back the chunks that are unresponsive or LOST, and remove none of them; 'stowage chunk list' shows them",
             Level.ERROR),
+    DATA_AT_RISK(
+            "Extents have lost all their redundancy: one more failure makes them unreadable, and may destroy them.",
+            "stop no further node; bring back the chunks that are unresponsive or lost, which 'stowage chunk list' shows. 'stowage recover status' shows the rebuild",
+            Level.WARN),
     SURVIVAL_RULE_UNMET(
             "The current segments of extents would not survive the loss that the [survival rule](../concepts/placement.md#required-survival) names. The extents have stale segments, or were placed during an outage, by a rebuild, or before the rule was set.",
             "wait while they are refreshed or spread repair moves them; otherwise bring back the domain that is down, or free or add space in the domains that hold the fewest segments",
@@ -307,12 +311,12 @@ public enum HealthCode {
             Level.WARN),
     /** An extent manager cannot apply the storage policies of some extents. */
     POLICY_NOT_APPLIED(
-            "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: the feature level is below 4, its daemons cannot convert extents, the space is refused, a conversion would lower the spread, they keep their replica count or erasure code, or their node or zone no longer exists.",
+            "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: the feature level is below 4, its daemons cannot convert extents, the space is refused, a conversion would lower the spread, they keep their replica count, erasure code, pool, segment size or thin provisioning, or their node or zone no longer exists.",
             "remove the obstacle that the finding names, or change the policies",
             Level.WARN),
     SEGMENTS_STALE(
             "Segments have missed writes, or are missing from their disks. Their extent manager rewrites them in place.",
-            "wait if their number is falling; otherwise bring their chunks back and end their maintenance, or abandon them with 'stowage chunk declare-lost'",
+            "wait if their number is falling; otherwise bring their chunks back and end their maintenance, or abandon one that is unresponsive with 'stowage chunk declare-lost CHUNK'",
             Level.WARN),
     SEGMENTS_UNKNOWN(
             "Disks hold segments that are not in their extent manager's table: written under another chunk id, or newer than the table. They are not deleted, and [block removals and stop checks](../operating/table-recovery.md#unexplained-segments).",
@@ -378,7 +382,7 @@ public enum HealthCode {
 
     LICENCE_FULL(
             "All licensed nodes, chunks or raw capacity are in use, or chunks report capacity that the licence does not cover. Further hardware is refused or stays unused, even as a replacement.",
-            "extend the licence in the service manager or with 'stowage licence set', or remove nodes and chunks that are no longer needed",
+            "extend the licence in the service manager or with 'stowage licence set OPTIONS', or remove nodes and chunks that are no longer needed",
             Level.WARN),
 
     LIMIT_NEAR(
@@ -395,7 +399,7 @@ public enum HealthCode {
             Level.ERROR),
     SURVIVAL_IMPOSSIBLE(
             "A pool has too few failure domains or nodes for its [survival rule](../concepts/placement.md#required-survival), or holds extents without redundancy. New extents of these layouts are refused, whatever the free space. Error: that applies to every layout in use.",
-            "add the nodes or failure domains that are missing, or correct their locations with 'stowage node move'; otherwise use a layout that the pool can protect, or end the rule with 'stowage config set SURVIVE_LOSS_OF NONE'",
+            "add the nodes or failure domains that are missing, or correct their locations with 'stowage node move NODE --rack RACK'; otherwise use a layout that the pool can protect, or end the rule with 'stowage config set SURVIVE_LOSS_OF NONE'",
             Level.WARN,
             Level.ERROR),
     BALANCE_STUCK(

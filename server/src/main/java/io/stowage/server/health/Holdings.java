@@ -59,11 +59,11 @@ public record Holdings(List<HoldingRow> ems, Map<Integer, Contents> chunks, Set<
                         : Set.copyOf(new FleetQueries(state).problems().unexplainedChunks()));
     }
 
-    Contents on(final ChunkRow chunk) {
+    public Contents on(final ChunkRow chunk) {
         return chunks.getOrDefault(chunk.chunk(), Contents.EMPTY);
     }
 
-    Contents on(final List<ChunkRow> some) {
+    public Contents on(final List<ChunkRow> some) {
         return some.stream().map(this::on).reduce(Contents.EMPTY, Contents::and);
     }
 }

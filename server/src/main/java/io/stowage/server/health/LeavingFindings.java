@@ -74,12 +74,16 @@ final class LeavingFindings {
             return;
         }
         final Holdings.Contents left = holdings.on(lost);
-        final String head = Figures.count(lost.size(), "chunk") + " lost";
+        final String head = Figures.count(lost.size(), "chunk") + " lost"
+                + new Outage(seen.fleet(), lost).clause().replaceFirst("; (.*)", " ($1)");
         final Finding finding;
         if (left.segments() > 0) {
+            // Heartbeats and space reports arrive at different times, and two counts of one thing would contradict.
+            final boolean isTotal = left.segments() == MissingSegments.of(seen).segments();
             finding = of(
                             HealthCode.CHUNK_LOST,
-                            head + ": " + Figures.count(left.segments(), "segment") + " not rebuilt yet",
+                            head + ": " + (isTotal ? Figures.count(left.segments(), "segment") : "some segments")
+                                    + " not rebuilt yet",
                             lost)
                     .withHint(
                             "bring the chunks back if possible; 'stowage recover status' shows the rebuild's progress");
@@ -119,7 +123,8 @@ final class LeavingFindings {
         return holders.getFirst().hasReported()
                 ? "the next report of extent manager " + em + " releases the reservation; start it if it is not running"
                 : "extent manager " + em
-                        + " has reserved, and never reported; if that was 'stowage alloc', 'stowage em remove " + em
+                        + " has reserved, and never reported; if an operator reserved that by hand, 'stowage em remove "
+                        + em
                         + "' releases all its reservations";
     }
 

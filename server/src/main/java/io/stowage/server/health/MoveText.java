@@ -46,7 +46,7 @@ public final class MoveText {
             case NO_MOVERS ->
                 "start the unresponsive extent managers, and build the others with an SDK that supports moves (docs/coding/low-level.md)";
             case CHUNKS_UNUSABLE ->
-                "bring them back, or leave them out with 'stowage rebalance exclude'; 'stowage chunk list' shows their states";
+                "bring them back, or leave them out with 'stowage rebalance exclude --chunk CHUNK'; 'stowage chunk list' shows their states";
             case TOPOLOGY_CHANGING ->
                 "wait; if all new nodes have joined, a shorter TOPOLOGY_STABLE_MS starts it sooner";
             case WAITS_FOR_RECOVERY ->

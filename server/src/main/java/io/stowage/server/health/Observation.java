@@ -229,6 +229,10 @@ public record Observation(
         return WorstLoss.of(tier, losses, fleet, areNodesApart);
     }
 
+    public PoolLayouts layouts(final HeadroomRow tier) {
+        return survivalSpace.layouts(tier.pool(), tier.tier());
+    }
+
     /** Describes what the survival rule keeps from new data in a pool tier; empty if nothing. */
     public List<String> ruleLimits(final HeadroomRow tier) {
         return survivalSpace.limits(tier, fleet);

@@ -16,7 +16,12 @@ public final class PoolFreeSpace {
     }
 
     /** Describes the space available to new data in a pool tier, followed by the {@code limits} of its survival rule. */
-    public static List<String> available(final HeadroomRow row, final List<String> limits) {
+    public static List<String> available(final HeadroomRow row, final PoolLayouts layouts, final List<String> limits) {
+        if (!layouts.isPlain()) {
+            final String kept = row.kept() == FailureDomain.NONE ? "" : "; more is reserved for rebuilds";
+            return Stream.concat(Stream.of("raw for new data: " + layouts.rawFree() + kept), limits.stream())
+                    .toList();
+        }
         final boolean isRefusedByRule = row.newBytes() == 0 && row.keptBytes() == 0 && !limits.isEmpty();
         return Stream.concat(Stream.of(isRefusedByRule ? "new data is refused" : availableText(row)), limits.stream())
                 .toList();

@@ -63,6 +63,11 @@ public record PoolSafety(
         return Math.max(0, level.of(row).none() - row.unreadable());
     }
 
+    /** Returns the readable extents that have lost all redundancy. Those that never had any are not degraded. */
+    public long onLastCopy() {
+        return Math.max(0, Math.min(dependOnOne(DomainLevel.CHUNK), row.degraded() - row.unreadable()));
+    }
+
     /** Returns whether some data is on a node without a location, so that nothing is known about racks and zones. */
     public boolean hasUnlocatedData() {
         return row.racks().extents() < extents();

@@ -44,6 +44,15 @@ public enum RebuildBlocker {
         return lacksPlacement(seen, missing) ? Optional.of(NO_PLACEMENT) : Optional.empty();
     }
 
+    /** Returns what keeps the server from starting the rebuild in at least one pool, whatever the free space. */
+    public static Optional<RebuildBlocker> ofAnyPool(final Observation seen) {
+        return of(seen).filter(blocker -> blocker != EM_UNRESPONSIVE && blocker != NO_PLACEMENT)
+                .or(() -> MissingSegments.of(seen).segments() > 0
+                                && seen.poolsWithMissingSegments().stream().anyMatch(seen.settings()::stopsRebuilds)
+                        ? Optional.of(DISABLED)
+                        : Optional.empty());
+    }
+
     /** Returns whether every segment that is reported missing waits for a destination or a source. */
     static boolean lacksPlacement(final Observation seen, final MissingSegments missing) {
         final long waiting =

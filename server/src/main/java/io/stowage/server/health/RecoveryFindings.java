@@ -47,9 +47,7 @@ final class RecoveryFindings {
             final List<Finding> findings, final Observation seen, final MissingSegments missing) {
         final long atRisk =
                 seen.recovery().stream().mapToLong(RecoveryRow::missingAtRisk).sum();
-        final Optional<Finding> blocked = RebuildBlocker.of(seen)
-                .flatMap(blocker -> blocked(blocker, seen))
-                .or(() -> blockedInSomePools(seen));
+        final Optional<Finding> blocked = RebuildBlocker.ofAnyPool(seen).flatMap(blocker -> blocked(blocker, seen));
         final List<Concern> ems = missing.ems().stream()
                 .filter(em -> em.segments() > 0)
                 .map(em -> new Concern("extent manager", em.em(), "", Figures.count(em.segments(), "segment")))
@@ -117,13 +115,6 @@ final class RecoveryFindings {
             default -> "requesting too few copies";
         };
         return why + " for " + Figures.duration(row.idleSlotsMs());
-    }
-
-    /** Returns the finding for pools that have no slots, while the rebuild goes on in others. */
-    private static Optional<Finding> blockedInSomePools(final Observation seen) {
-        return seen.poolsWithMissingSegments().stream().anyMatch(seen.settings()::stopsRebuilds)
-                ? blocked(RebuildBlocker.DISABLED, seen)
-                : Optional.empty();
     }
 
     /** Returns the finding for a blocked rebuild; empty if {@code EM_SILENT} or {@code RECOVERY_STUCK} reports it. */

@@ -49,9 +49,15 @@ final class SegmentFindings {
                 .toList();
         if (!reported.isEmpty()) {
             findings.add(Finding.of(
-                    code,
-                    Figures.count(reported.stream().mapToLong(TroubleRow::found).sum(), "segment") + what,
-                    reported.stream().map(SegmentFindings::concern).toList()));
+                            code,
+                            Figures.count(
+                                            reported.stream()
+                                                    .mapToLong(TroubleRow::found)
+                                                    .sum(),
+                                            "segment")
+                                    + what,
+                            reported.stream().map(SegmentFindings::concern).toList())
+                    .naming("CHUNK", TableFindings.chunks(reported)));
         }
     }
 

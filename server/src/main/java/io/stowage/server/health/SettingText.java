@@ -81,6 +81,12 @@ public record SettingText(PoolSettings settings) {
         };
     }
 
+    /** Returns a remark on how long a wait for a stable topology can last, with a leading space; empty if not known. */
+    String stableTopologyWait() {
+        final OptionalLong waitMs = clusterValue(ConfigKey.TOPOLOGY_STABLE_MS);
+        return waitMs.isEmpty() ? "" : " (in at most " + Figures.duration(waitMs.getAsLong()) + ')';
+    }
+
     /** Returns whether the settings let no copy start in a pool. */
     public boolean stopsRebuilds(final int pool) {
         return isZero(pool, ConfigKey.REPOSITION_LIMIT_PER_CHUNK);

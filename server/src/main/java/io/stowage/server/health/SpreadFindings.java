@@ -10,6 +10,7 @@ final class SpreadFindings {
 
     static void add(final List<Finding> findings, final DataSafety safety, final SettingText settings) {
         addUnreadable(findings, safety);
+        addAtRisk(findings, safety);
         safety.pools().stream()
                 .filter(pool -> pool.rule().unmet() > 0)
                 .forEach(pool -> findings.add(unmet(pool, settings)));
@@ -32,6 +33,21 @@ final class SpreadFindings {
                             + " cannot be read: too few segments are current and reachable",
                     pools.stream()
                             .map(pool -> concern(pool, Figures.count(pool.row().unreadable(), "extent")))
+                            .toList()));
+        }
+    }
+
+    private static void addAtRisk(final List<Finding> findings, final DataSafety safety) {
+        final List<PoolSafety> pools =
+                safety.pools().stream().filter(pool -> pool.onLastCopy() > 0).toList();
+        if (!pools.isEmpty()) {
+            final long extents =
+                    pools.stream().mapToLong(PoolSafety::onLastCopy).sum();
+            findings.add(Finding.of(
+                    HealthCode.DATA_AT_RISK,
+                    Figures.count(extents, "extent") + " with no redundancy left: one more failure can destroy data",
+                    pools.stream()
+                            .map(pool -> concern(pool, Figures.count(pool.onLastCopy(), "extent")))
                             .toList()));
         }
     }

@@ -49,6 +49,25 @@ public record SurvivalSpace(
                 .findFirst();
     }
 
+    public PoolLayouts layouts(final int pool, final Tier tier) {
+        return rows.stream()
+                .filter(row -> row.pool() == pool && row.tier() == tier)
+                .findFirst()
+                .map(row -> PoolLayouts.of(row.layouts()))
+                .orElse(PoolLayouts.PLAIN);
+    }
+
+    /** Returns whether a layout in use is refused for lack of space or nodes, although the rule could protect it. */
+    boolean refusesALayout(final HeadroomRow tier) {
+        return rows.stream()
+                .filter(row -> row.pool() == tier.pool()
+                        && row.tier() == tier.tier()
+                        && row.layouts().size() > 1)
+                .anyMatch(row -> row.layouts().stream()
+                        .anyMatch(layout ->
+                                layout.newBytes() == 0 && !row.unprotected().contains(layout)));
+    }
+
     /** Returns the domains that a pool's tier has under a rule. The fleet must have all chunks of the pool. */
     public PoolDomains domains(final SurvivalSpaceRow row, final SurvivalRule rule, final Fleet fleet) {
         return new PoolDomains(fleet, row.pool(), row.tier(), rule, this);
@@ -97,7 +116,8 @@ public record SurvivalSpace(
                             row.unprotected().stream().map(RuleText::extents).toList()));
         }
         if (row.fullDomainNode() != 0) {
-            lines.add(Figures.bytes(row.strandedBytes()) + " raw cannot be used under " + setting + "; "
+            lines.add(Figures.bytes(row.strandedBytes()) + " raw cannot be used"
+                    + PoolLayouts.of(row.layouts()).qualifier() + " under " + setting + "; "
                     + RuleText.domain(row.rule(), fleet, row.fullDomainNode()) + " has the least free space");
         }
         return List.copyOf(lines);

@@ -63,6 +63,11 @@ public final class SurvivalText {
         return rule + (pool.isEmpty() ? "" : "; all data meets this rule");
     }
 
+    /** Returns a clause such as {@code ; must survive a rack}. Empty without a rule. */
+    public static String briefRule(final PoolSafety pool) {
+        return pool.hasRule() ? "; must survive a " + ruleDomain(pool) : "";
+    }
+
     /** Returns the kind of domain that the pool's survival rule names, such as {@code rack}. */
     static String ruleDomain(final PoolSafety pool) {
         final SurvivalRule rule = pool.rule().rule();
@@ -136,7 +141,8 @@ public final class SurvivalText {
                     List.of(row.pool()));
         }
         return row.repair() == BalanceState.TOPOLOGY_CHANGING
-                ? "repair starts once the topology has been unchanged for TOPOLOGY_STABLE_MS; if all changes are made, a shorter value starts it sooner"
+                ? "repair starts once the topology has been unchanged for TOPOLOGY_STABLE_MS"
+                        + settings.stableTopologyWait() + "; if all changes are made, a shorter value starts it sooner"
                 : MoveText.remedy(row.repair(), row.pool(), settings);
     }
 

@@ -55,15 +55,21 @@ final class TableFindings {
             final String what) {
         if (!rows.isEmpty()) {
             findings.add(Finding.of(
-                    code,
-                    Figures.count(rows.stream().mapToLong(TroubleRow::found).sum(), unit) + what,
-                    rows.stream()
-                            .map(row -> concern(
-                                    row,
-                                    Figures.count(row.found(), unit)
-                                            + (row.expected() == 0 ? "" : ", affecting chunk " + row.expected())
-                                            + examples(row)))
-                            .toList()));
+                            code,
+                            Figures.count(
+                                            rows.stream()
+                                                    .mapToLong(TroubleRow::found)
+                                                    .sum(),
+                                            unit)
+                                    + what,
+                            rows.stream()
+                                    .map(row -> concern(
+                                            row,
+                                            Figures.count(row.found(), unit)
+                                                    + (row.expected() == 0 ? "" : ", affecting chunk " + row.expected())
+                                                    + examples(row)))
+                                    .toList())
+                    .naming("CHUNK", chunks(rows)));
         }
     }
 
@@ -102,6 +108,15 @@ final class TableFindings {
                 .naming(
                         "SEGMENTS",
                         rows.stream().map(row -> Long.toString(row.found())).toList()));
+    }
+
+    /** Returns the chunks that faults name as the most affected. */
+    static List<String> chunks(final List<TroubleRow> faults) {
+        return faults.stream()
+                .filter(fault -> fault.expected() != 0)
+                .map(fault -> Long.toString(fault.expected()))
+                .distinct()
+                .toList();
     }
 
     /** Returns the suffix that names a fault's example extents, or an empty string. */

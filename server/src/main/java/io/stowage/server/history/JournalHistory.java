@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
  * cover, the message names the ranges that it does.
  */
 public final class JournalHistory {
+    /** A longer time without an entry is an outage, because the server logs a tick every second by default. */
+    public static final long MAX_SILENCE_MS = 5_000;
+
     private final Path directory;
     private final Path shownDirectory;
     private final Limits limits;
@@ -321,7 +324,7 @@ public final class JournalHistory {
                             .collect(Collectors.joining(" and "))
                     + "; using " + Figures.count(chosen.last().position()) + ", unless you name another position");
         }
-        if (!chosen.isNear(timestampMs)) {
+        if (!chosen.isAtEnd() && timestampMs - chosen.last().timestampMs() > MAX_SILENCE_MS) {
             observer.onWarning("nothing was logged between "
                     + TimeText.of(chosen.last().timestampMs()) + " and " + TimeText.of(chosen.nextTimestampMs())
                     + ": the server was down, or its clock jumped");

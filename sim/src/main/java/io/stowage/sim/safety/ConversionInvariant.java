@@ -174,6 +174,7 @@ final class ConversionInvariant {
                                 .anyMatch(row -> row.subject() == em.id
                                         && row.kind() == TroubleKind.POLICY_NOT_APPLIED
                                         && row.expected() != PolicyObstacle.UNKNOWN_LOCATION.value()
+                                        && row.expected() != PolicyObstacle.FIXED_PROPERTY.value()
                                         && row.expected() != PolicyObstacle.REDUNDANCY.value());
     }
 

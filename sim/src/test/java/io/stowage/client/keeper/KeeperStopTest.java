@@ -99,6 +99,22 @@ class KeeperStopTest {
     }
 
     @Test
+    void shouldRefuseToStopAnyNodeOfAnUnreadableExtent() {
+        final Extent extent = store.fill(1, Store.REPLICAS).getFirst();
+        final List<Integer> chunks = extent.currentChunks();
+        store.disks.of(chunks.getFirst()).refusesWrites = true;
+        assertThat(store.write(extent.id())).isTrue();
+        chunks.subList(1, 3).forEach(chunk -> store.disks.of(chunk).isUp = false);
+        store.runFor(20_000);
+
+        for (int node = 1; node <= 6; node++) {
+            assertThat(awaitStopCheck(StopMode.CHECK, List.of(node)).answer())
+                    .as("node %d, with segments on %s", node, chunks)
+                    .isEqualTo(chunks.contains(node) ? StopAnswer.NO : StopAnswer.YES);
+        }
+    }
+
+    @Test
     void shouldNotRelyOnARestartedDiskBeforeItIsCompared() {
         final List<Integer> chunks = store.fill(1, Store.REPLICAS).getFirst().currentChunks();
         assertThat(awaitStopCheck(StopMode.CHECK, chunks.subList(0, 1)).answer())

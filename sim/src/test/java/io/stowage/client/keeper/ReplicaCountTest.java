@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.codecs.PolicyObstacle;
+import io.stowage.codecs.Provision;
 import io.stowage.codecs.StopAnswer;
 import io.stowage.codecs.StopMode;
 import io.stowage.codecs.TroubleKind;
@@ -18,6 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicaCountTest extends StoreFixture {
@@ -91,6 +93,22 @@ class ReplicaCountTest extends StoreFixture {
             awaitReplicas(count);
         }
         assertThat(findings()).doesNotContain(TroubleKind.POLICY_NOT_APPLIED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1, THIN", "0, 2, THIN", "0, 1, THICK"})
+    void shouldReportAWishThatOnlyNewExtentsGet(final int pool, final long mebibytes, final Provision provision) {
+        final ExtentKind thin = ExtentKind.replicas(Store.THIN, Store.MIB, 2);
+        want(ExtentPolicy.of(thin));
+        store.fill(5, thin);
+
+        want(ExtentPolicy.of(new ExtentKind(
+                provision == Provision.THIN ? Store.THIN : Store.THICK, mebibytes * Store.MIB, 2, 0, pool, 0)));
+        assertNotApplied(PolicyObstacle.FIXED_PROPERTY);
+
+        want(ExtentPolicy.of(thin));
+        store.runFor(30_000);
+        assertThat(findings()).isEmpty();
     }
 
     @Test

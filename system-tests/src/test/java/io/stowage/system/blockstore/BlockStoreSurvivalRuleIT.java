@@ -179,6 +179,7 @@ class BlockStoreSurvivalRuleIT {
 
     private String output(final String command) {
         final String directory = cluster.fleet().root().toString();
-        return Cli.run(command, "--timeout", "30", "--dir", directory).out();
+        return Cli.run(command, "--verbose", "--timeout", "30", "--dir", directory)
+                .out();
     }
 }

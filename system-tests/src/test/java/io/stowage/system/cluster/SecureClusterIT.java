@@ -60,7 +60,7 @@ class SecureClusterIT {
             overTls("config", "reset", "MOVE_SLOTS_PER_CHUNK", "--pool", "before")
                     .text();
             assertThat(overTls("audit", "--command", "*PoolConfig").text())
-                    .contains("key=HIGH_WATER_PPM value=800000", "ResetPoolConfig");
+                    .contains("key=HIGH_WATER_PPM value=\"80 %\"", "ResetPoolConfig");
 
             // The second backup replaces the first, and has the change between them.
             final Path backup = scratch.resolve("backup");

@@ -113,7 +113,7 @@ class ConsoleIT {
                         "X-Content-Type-Options: nosniff")
                 .contains(
                         "<h1 id=\"verdict\">2 problems need attention</h1>",
-                        "4 chunks lost: 1,200 segments not rebuilt yet",
+                        " is down): 1,200 segments not rebuilt yet",
                         "has fewer copies")
                 .contains("<code>stowage recover status</code>", "<code>stowage node maintenance 3 off</code>")
                 .contains("rack &lt;img src=x onerror=alert(1)&gt;&amp;amp;\": all 4 chunks")

@@ -156,6 +156,49 @@ class HistoryConsoleIT {
     }
 
     @Test
+    void shouldNoteAShortOutageThatTheSliderPointsInto() {
+        final Browser page = page(1_440, "");
+        page.awaitText(".verdict", "State at 07:00:00");
+
+        // The server restarts for 8 s, which is less than a pixel.
+        page.run("""
+                const slider = document.getElementById('slider');
+                slider.step = 'any';
+                slider.value = slider.max * (125 * 60 + 7) / (8 * 3600);
+                slider.dispatchEvent(new Event('input'))""");
+
+        page.awaitText(".verdict", "Nothing was logged between 01:05:00 on Fri");
+    }
+
+    @Test
+    void shouldShowAndReadTimesInTheBrowsersZone() {
+        final Browser page = page(1_280, "");
+        page.awaitText(".verdict", "State at 07:00:00");
+        assertThat(page.run("""
+                        const words = new Range();
+                        words.selectNodeContents(document.querySelector('.timeline h2'));
+                        return words.getClientRects().length""").intValue())
+                .as("the lines of the timeline's heading")
+                .isOne();
+
+        page.click("[name=at]");
+        page.press("0230" + Browser.ENTER);
+        page.awaitText(".verdict", "State at 02:30:00");
+
+        page.open(url + "?at=2026-11-01T00:00:00Z");
+        page.awaitText("h1", "Not known");
+        assertThat(page.text(".verdict")).contains("01:00:00 on Sun").doesNotContain("00:00Z");
+    }
+
+    @Test
+    void shouldPutTheVerdictOnAPhonesFirstScreen() {
+        final Browser page = page(390, "?at=2026-11-27T04:00:00Z");
+
+        page.awaitText(".verdict", BLOCKED);
+        assertThat(page.bottomOf(".verdict h1")).isLessThan(450);
+    }
+
+    @Test
     void shouldGiveTheSameStateWhicheverWayItIsReached() {
         final JsonNode loaded = state(url, "2026-11-27T05:12:00Z");
         state(url, "2026-11-27T05:09:00Z");

@@ -2,12 +2,14 @@ package io.stowage.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.codecs.Role;
 import io.stowage.faults.Subprocess;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
 import io.stowage.system.fixture.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -36,7 +38,7 @@ class MembersConsoleIT {
             fleet.process(stopped).stop();
 
             browser.setViewport(1_440, 900, false);
-            browser.open("http://localhost:" + port(fleet, follower) + '/');
+            signIn(browser, fleet, follower);
             browser.awaitText(".members", "unresponsive");
 
             assertThat(browser.text(".members"))
@@ -103,6 +105,48 @@ class MembersConsoleIT {
                 }
             }
         }
+    }
+
+    @Test
+    void shouldNeedALoginAndFollowAFailover(@TempDir final Path directory) throws IOException {
+        Subprocess.assumeInstalled("chromium", "chromedriver");
+        try (MemberFleet fleet = MemberFleet.secure(Program.current(), directory.resolve("cluster"));
+                Browser browser = Objects.requireNonNull(Browser.start(directory.resolve("browser")))) {
+            final int leader = fleet.awaitLeader();
+            final int follower = (leader + 1) % MemberFleet.MEMBERS;
+            run(fleet, leader, "node", "register", "10.0.0.1", "--name", "n1", "--zone", "z", "--rack", "r1");
+            assertThat(RawHttp.get(address(fleet, follower), "/", "Host: localhost", "Accept: text/html"))
+                    .startsWith("HTTP/1.1 401");
+            browser.setViewport(1_440, 900, false);
+            signIn(browser, fleet, follower);
+            browser.awaitText(".members", "Member " + leader + " leader");
+
+            fleet.process(leader).stop();
+            final int successor = fleet.awaitLeaderOtherThan(leader);
+            run(fleet, successor, "node", "register", "10.0.0.2", "--name", "n2", "--zone", "z", "--rack", "r2");
+
+            browser.awaitText(".members", "Member " + successor + " leader");
+            browser.awaitText(".members", "Member " + leader + " unresponsive");
+            browser.awaitText(".about", "2 nodes");
+            browser.awaitText(".verdict", "MEMBER_SILENT");
+            assertThat(browser.text(".age")).isEqualTo("Live");
+            Screenshots.save(browser, 1_440, false, "footer", Screenshots.SAVED.resolve("failover.png"));
+
+            fleet.process(MemberFleet.MEMBERS - leader - follower).stop();
+
+            browser.awaitText(".stale", "old");
+            assertThat(browser.text(".age")).endsWith(" old");
+            Screenshots.save(browser, 390, false, "footer", Screenshots.SAVED.resolve("no-majority-phone.png"));
+        }
+    }
+
+    private static void signIn(final Browser browser, final MemberFleet fleet, final int member) {
+        final String login = "://ada:" + HexFormat.of().formatHex(fleet.secret(Role.READ_ONLY)) + '@';
+        browser.open(address(fleet, member).replace("://", login));
+    }
+
+    private static String address(final MemberFleet fleet, final int member) {
+        return "http://localhost:" + port(fleet, member) + '/';
     }
 
     private static int port(final MemberFleet fleet, final int member) {

@@ -126,7 +126,7 @@ class CppChecklistIT {
     private void checkTheRestOfTheChecklist() {
         awaitCommand("health --check", _ -> true);
         awaitCommand(
-                "status",
+                "status --verbose",
                 status -> Stream.of("encryption between them is on", "any 2 nodes", "free space suffices for 1 rack")
                         .allMatch(status.out()::contains));
         assertThat(command("topology show").text()).contains("rack1", "rack2", "rack3", "rack4");

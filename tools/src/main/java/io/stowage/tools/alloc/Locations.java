@@ -16,6 +16,7 @@ import java.util.Objects;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,7 +85,12 @@ record Locations(
         } catch (final JacksonException wrong) {
             throw new ToolException(
                     (name.equals("-") ? "standard input" : name) + " is not the output of 'stowage alloc --json': "
-                            + wrong.getOriginalMessage().lines().findFirst().orElse(""),
+                            + (wrong instanceof StreamConstraintsException
+                                    ? "it is too large or too deeply nested"
+                                    : wrong.getOriginalMessage()
+                                            .lines()
+                                            .findFirst()
+                                            .orElse("")),
                     wrong);
         }
     }

@@ -4,6 +4,7 @@ import io.stowage.client.blocking.internal.AuditRow;
 import io.stowage.client.blocking.internal.AuditTrail;
 import io.stowage.codecs.Reason;
 import io.stowage.codecs.Role;
+import io.stowage.common.config.AuditText;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.OutputStyle;
 import io.stowage.common.text.Page;
@@ -48,7 +49,7 @@ record AuditPage(AuditTrail trail, List<AuditRow> rows) implements Page {
                 Column.word("ROLE", row -> roleName(row.role())),
                 Column.word("FROM", row -> row.address().isEmpty() ? "-" : Printable.of(row.address())),
                 Column.word("RESULT", row -> row.result() + (row.reason() == Reason.NONE ? "" : "/" + row.reason())),
-                Column.word("COMMAND", row -> row.command() + ' ' + Printable.of(row.details())));
+                Column.word("COMMAND", row -> row.command() + ' ' + Printable.of(AuditText.details(row))));
         return (rows.isEmpty() ? "no entries" : Table.of(rows, columns, style.wide())) + "\nThe trail reaches back to "
                 + time(trail.changesSinceMs()) + " for changes, and to " + time(trail.refusalsSinceMs())
                 + " for refusals.";

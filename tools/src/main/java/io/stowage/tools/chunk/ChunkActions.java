@@ -17,6 +17,7 @@ import io.stowage.tools.connect.IdOrName;
 import io.stowage.tools.drain.Drain;
 import io.stowage.tools.drain.DrainOptions;
 import io.stowage.tools.drain.UnexplainedOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -329,20 +330,30 @@ final class ChunkActions {
         }
     }
 
-    /** Manually declares an unresponsive chunk lost. */
-    @Command(name = "declare-lost", description = "Declare an unresponsive chunk lost: its segments count as missing.")
-    static final class DeclareLost extends OneChunk {
+    /** Manually declares unresponsive chunks lost. */
+    @Command(name = "declare-lost", description = "Declare unresponsive chunks lost: their segments count as missing.")
+    static final class DeclareLost extends ActionCommand {
+        @Parameters(paramLabel = "CHUNK", arity = "1..*", split = ",", description = "Chunks: id, or HOST:PORT.")
+        private List<IdOrName> named = new ArrayList<>();
+
         @Mixin
         private Confirmation confirmation = new Confirmation();
 
         @Override
-        int act(final BlockingOperator operator) {
-            confirmation.require("Declare " + label() + " lost, so that all its segments count as missing?");
+        protected int run(final BlockingOperator operator) {
+            final List<Integer> chunks = IdOrName.chunks(named, operator);
+            final boolean isOne = chunks.size() == 1;
+            final String subject =
+                    isOne ? "chunk " + named.getFirst().label(chunks.getFirst()) : Text.count(chunks.size(), "chunk");
+            confirmation.require("Declare " + subject + " lost, so that all " + (isOne ? "its" : "their")
+                    + " segments count as missing?");
             return printOutcome(
-                    operator.command(() -> operator.client().declareLost(chunk())),
-                    "chunk " + chunk() + " is lost",
+                    sendEach(operator, chunks, chunk -> operator.client().declareLost(chunk)),
+                    isOne ? "chunk " + chunks.getFirst() + " is lost" : subject + " are lost",
                     "chunk",
-                    chunk());
+                    chunks.getFirst(),
+                    "chunks",
+                    chunks);
         }
     }
 }

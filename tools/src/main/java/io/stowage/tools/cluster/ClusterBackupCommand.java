@@ -218,9 +218,10 @@ final class ClusterBackupCommand implements Runnable {
             terminal.line(
                     json
                             ? Json.line(Json.object("position", saved.position(), "bytes", saved.bytes()))
-                            : "holds the state at position " + Text.count(saved.position()) + ", "
+                            : "the backup is complete, and holds the state at position " + Text.count(saved.position())
+                                    + ", "
                                     + Text.bytes(saved.bytes())
-                                    + (once ? "" : "; a backup over TLS does not follow the log"));
+                                    + (once ? "" : "; run this again to update it"));
         }
     }
 

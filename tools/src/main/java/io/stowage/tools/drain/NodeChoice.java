@@ -84,7 +84,7 @@ public final class NodeChoice {
     }
 
     /** Formats the selected nodes' names, as in {@code n1, n2}. */
-    String names(final Fleet fleet) {
+    public String names(final Fleet fleet) {
         return Lines.abbreviate(
                 nodes(fleet).stream().map(node -> fleet.nodeName(node.node())).toList());
     }

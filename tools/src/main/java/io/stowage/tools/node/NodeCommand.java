@@ -6,6 +6,7 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.Created;
 import io.stowage.client.blocking.NodeRow;
 import io.stowage.common.status.FleetSearch;
+import io.stowage.common.status.Lines;
 import io.stowage.common.status.NewRefusals;
 import io.stowage.common.status.Rows;
 import io.stowage.common.status.Usage;
@@ -28,6 +29,7 @@ import io.stowage.tools.node.stop.MayStop;
 import io.stowage.tools.node.stop.RollCommand;
 import io.stowage.tools.node.stop.Unlock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -41,7 +43,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "node",
         description =
-                "Nodes: list, show, register, move, rename, drain, replace, remove, maintenance, may-stop, unlock, roll.",
+                "Nodes: list, show, register, move, rename, drain, replace, remove, maintenance, may-stop, declare-lost, unlock, roll.",
         subcommands = {
             NodeCommand.ListNodes.class,
             NodeCommand.Show.class,
@@ -53,6 +55,7 @@ import picocli.CommandLine.Parameters;
             NodeDrains.Remove.class,
             MaintenanceCommand.class,
             MayStop.class,
+            DeclareNodesLost.class,
             Unlock.class,
             RollCommand.class
         })
@@ -196,13 +199,13 @@ public final class NodeCommand extends Group {
         }
     }
 
-    /** Moves a node to another zone, rack or brick. */
-    @Command(name = "move", description = "Move a node and its chunks to another location in the topology.")
+    /** Moves nodes to another zone, rack or brick. */
+    @Command(name = "move", description = "Move nodes and their chunks to another location in the topology.")
     static final class Move extends ActionCommand {
-        @Parameters(paramLabel = "NODE", description = "Node: its id, name or IP.")
-        private IdOrName named = IdOrName.NONE;
+        @Parameters(paramLabel = "NODE", arity = "1..*", split = ",", description = "Nodes: id, name or IP.")
+        private List<IdOrName> named = new ArrayList<>();
 
-        @Option(names = "--zone", required = true, description = "Zone.")
+        @Option(names = "--zone", description = "Zone. Default: the cluster's only zone.")
         private String zone = "";
 
         @Option(names = "--rack", required = true, description = "Rack in the zone.")
@@ -216,17 +219,40 @@ public final class NodeCommand extends Group {
 
         @Override
         protected int run(final BlockingOperator operator) {
-            final int node = named.node(operator);
-            final List<String> refusals = NewRefusals.afterMove(operator, Fleet.of(operator), node, zone, rack, brick);
+            final Fleet fleet = Fleet.of(operator);
+            final List<Integer> nodes =
+                    named.stream().map(each -> each.node(operator)).distinct().toList();
+            // Nothing is moved if one of them does not exist.
+            nodes.forEach(node -> find(operator, node));
+            final String target = zone.isBlank() ? onlyZone(fleet) : zone;
+            final String names =
+                    Lines.abbreviate(nodes.stream().map(fleet::nodeName).toList());
+            final List<String> refusals = NewRefusals.afterMove(operator, fleet, nodes, target, rack, brick);
             if (!refusals.isEmpty()) {
                 refusals.forEach(refusal -> terminal().error("warning: " + refusal));
-                confirmation.require("Move node " + named.label(node) + '?' + NewRefusals.CONSEQUENCE);
+                confirmation.require("Move " + names + '?' + NewRefusals.CONSEQUENCE);
             }
             return printOutcome(
-                    operator.command(() -> operator.client().moveNode(node, zone, rack, brick)),
-                    "node " + node + " is located in " + zone + '/' + rack + (brick.isEmpty() ? "" : '/' + brick),
+                    sendEach(operator, nodes, node -> operator.client().moveNode(node, target, rack, brick)),
+                    names + (nodes.size() == 1 ? " is" : " are") + " located in " + target + '/' + rack
+                            + (brick.isEmpty() ? "" : '/' + brick),
                     "node",
-                    node);
+                    nodes.getFirst(),
+                    "nodes",
+                    nodes);
+        }
+
+        private static String onlyZone(final Fleet fleet) {
+            final List<String> zones = fleet.nodes().stream()
+                    .map(NodeRow::zone)
+                    .distinct()
+                    .sorted()
+                    .toList();
+            if (zones.size() != 1) {
+                throw new ToolException(
+                        "the cluster has several zones; add --zone with one of " + Lines.abbreviate(zones));
+            }
+            return zones.getFirst();
         }
     }
 }

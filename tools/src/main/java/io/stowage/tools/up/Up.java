@@ -9,6 +9,7 @@ import io.stowage.common.connect.ServerConnection;
 import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import io.stowage.server.admin.AdminLogin;
+import io.stowage.server.config.Key;
 import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.agent.AgentOptions;
 import io.stowage.tools.cli.Invocation;
@@ -85,7 +86,7 @@ public final class Up implements Runnable {
                     if (agent.isSettled()) {
                         firstStart.sizeExtents(agent);
                         startup.release();
-                        welcome(terminal, agent, directory, adminAddress(server));
+                        welcome(terminal, agent, clientOptions(directory), adminAddress(server));
                         serve(terminal, running, operator, agent, server);
                     }
                 }
@@ -142,8 +143,16 @@ public final class Up implements Runnable {
                 : url;
     }
 
+    /** Returns the options with which another command finds this server, each with a leading space. */
+    private String clientOptions(final Path directory) {
+        final String key = Key.MEDIA_AERON_DIRECTORY.path();
+        final String driver = Invocation.of(spec).overrides().get(key);
+        return (directory.equals(Path.of(System.getProperty("user.home"), ".stowage")) ? "" : " --dir " + directory)
+                + (driver == null ? "" : " -D " + key + '=' + driver);
+    }
+
     private static void welcome(
-            final Terminal terminal, final NodeAgent agent, final Path directory, final @Nullable String adminUrl) {
+            final Terminal terminal, final NodeAgent agent, final String dir, final @Nullable String adminUrl) {
         terminal.line("Node " + agent.dataIp() + " with " + agent.chunks().size() + " chunks:");
         for (final ChunkAgent chunk : agent.chunks()) {
             terminal.line("  chunk " + chunk.chunk() + "  port " + chunk.site().port() + "  "
@@ -154,8 +163,6 @@ public final class Up implements Runnable {
                     + (chunk.spaceWarning().isEmpty() ? "" : "  " + chunk.spaceWarning())
                     + (chunk.problem().isEmpty() ? "" : "  " + chunk.problem()));
         }
-        final String dir =
-                directory.equals(Path.of(System.getProperty("user.home"), ".stowage")) ? "" : " --dir " + directory;
         terminal.line("Allocate from another shell: stowage alloc --replicas 3 --thick --count 10" + dir);
         terminal.line("Look at it:                  stowage status" + dir + "    Ctrl-C here ends it.");
         if (adminUrl != null) {

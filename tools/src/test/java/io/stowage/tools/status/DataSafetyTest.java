@@ -308,7 +308,7 @@ class DataSafetyTest {
     }
 
     private JsonNode planOfLostRack() {
-        return Cli.parse(Json.page(WhatIf.of("", "", "r1", "").evaluate(site.queries)));
+        return Cli.parse(Json.page(WhatIf.of("", "", "r1", "").evaluate(site.queries, "")));
     }
 
     private void placeInRacks(final int racks) {

@@ -18,7 +18,7 @@ class FreeSpaceTest {
         try (Site site = new Site(3, 10 * GIB)) {
             site.keepAlive(1, 100 * GIB, false);
             assertThat(status(site))
-                    .containsSubsequence("free      9.5 GiB at 3 replicas, or 14.2 GiB at 2\n", " raw", "capacity  ");
+                    .containsSubsequence("free      9.5 GiB at 3 replicas, or 18 GiB at 2\n", " raw", "capacity  ");
 
             site.run("{'command':'connectEm','em':21,'incarnation':1}");
             site.run(

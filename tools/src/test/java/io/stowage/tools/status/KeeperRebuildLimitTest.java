@@ -59,7 +59,7 @@ class KeeperRebuildLimitTest {
     private static final long SEGMENT_BYTES = 64L << 20;
     private static final Duration LONGER_THAN_THE_WARNING_TAKES = Duration.ofSeconds(150);
 
-    private final TestStowage stowage = new TestStowage(Topology.racks(6, 1, 1));
+    private TestStowage stowage = new TestStowage(Topology.racks(6, 1, 1));
     private final MemoryTable table = new MemoryTable();
     private final TimedDisks disks = new TimedDisks();
     private int extentCount = 600;
@@ -144,6 +144,10 @@ class KeeperRebuildLimitTest {
         // Until then, the measured rate may rest on a single wave.
         stowage.advance(Duration.ofSeconds(10));
 
+        assertNoEstimateEndsTooEarly();
+    }
+
+    private void assertNoEstimateEndsTooEarly() {
         final long beganNs = nowNs();
         final List<Long> latestEndsMs = new ArrayList<>();
         while (isRebuilding()) {
@@ -157,6 +161,42 @@ class KeeperRebuildLimitTest {
 
         final long endMs = TimeUnit.NANOSECONDS.toMillis(nowNs() - beganNs) - 2_000;
         assertThat(latestEndsMs).isNotEmpty().allMatch(latestMs -> latestMs >= endMs, "at least " + endMs);
+    }
+
+    /** Only one node can take the third replicas without lowering their spread. */
+    @Test
+    void shouldNameTheCapAndNotUnderestimateARebuildIntoOneRack() {
+        stowage.close();
+        stowage = new TestStowage(Topology.racks(3, 2, 1));
+        extentCount = 100;
+        disks.copyNs = TimeUnit.MILLISECONDS.toNanos(500);
+        configure(ConfigKey.COPY_BYTES_PER_SECOND_PER_NODE, 16 << 20);
+        fill(3, context -> context.adaptiveCopies(true));
+        // These are rebuilt first, and faster, because three nodes can take each.
+        final ExtentKind two =
+                ExtentKind.replicas(SpaceClass.of(Tier.CAPACITY, Provision.THICK, Priority.NORMAL), SEGMENT_BYTES, 2);
+        LongStream.range(1_000, 1_000 + 150).forEach(id -> stowage.await(keeper.allocate(id, two)));
+        // The estimate takes the segments' size from a space report.
+        stowage.advance(Duration.ofSeconds(40));
+        stowage.disk(1).lose();
+        stowage.advance(Duration.ofSeconds(6));
+
+        assertThat(status().text(OutputStyle.PLAIN))
+                .contains(" for the cap, ", "cap of 16 MiB/s", "'stowage config reset COPY_BYTES_PER_SECOND_PER_NODE'");
+        assertNoEstimateEndsTooEarly();
+    }
+
+    @Test
+    void shouldGiveNoTimeWhileCopiesHang() {
+        disks.copyNs = TimeUnit.MILLISECONDS.toNanos(200);
+        loseADisk(3, context -> context.maxCopies(4));
+        stowage.advance(Duration.ofSeconds(5));
+        disks.copyNs = TimeUnit.HOURS.toNanos(1);
+
+        stowage.advance(Duration.ofSeconds(40));
+
+        assertThat(status().text(OutputStyle.PLAIN))
+                .contains("copies of extent manager 7 that do not finish", "time left not known");
     }
 
     @Test

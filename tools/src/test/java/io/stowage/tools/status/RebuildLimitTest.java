@@ -51,7 +51,8 @@ class RebuildLimitTest {
             keepAlive(id);
         }
         site.run("{'command':'connectEm','em':21,'incarnation':1}");
-        site.report(1, 1);
+        site.run("{'command':'reportSpace','em':21,'version':1,'rows':[{'chunk':1,'tier':'CAPACITY',"
+                + "'provision':'THICK','segments':1,'bytes':%d}]}".formatted(segmentBytes));
         for (int i = 0; i < 20; i++) {
             tick();
         }
@@ -202,7 +203,8 @@ class RebuildLimitTest {
 
         assertThat(limit().limit()).isEqualTo(RebuildLimit.RATE_CAP);
         assertThat(site.recovery())
-                .contains("the operator's cap on each node", "raise or reset COPY_BYTES_PER_SECOND_PER_NODE")
+                .contains(
+                        "the operator's cap of 20 MiB/s on each node", "raise or reset COPY_BYTES_PER_SECOND_PER_NODE")
                 .doesNotContain(WARNING);
         assertEstimateCovers(msAtTheRateOfTheNext(100));
 

@@ -65,7 +65,8 @@ class SurvivalSpaceTest {
 
         final long stranded =
                 new CapacityQueries(site.queries).survivalSpace().getFirst().strandedBytes();
-        assertThat(stranded).isEqualTo(without - headroom().newBytes()).isGreaterThan(200 * GIB);
+        // Without the rule, the spread guard strands a part of that space.
+        assertThat(without - headroom().newBytes()).isBetween(200 * GIB, stranded);
         assertThat(new CapacityQueries(site.queries).usableRoom().getFirst().strandedBytes())
                 .isGreaterThanOrEqualTo(stranded);
         assertThat(status())
@@ -156,7 +157,8 @@ class SurvivalSpaceTest {
                         "refuses new 4+2 extents under SURVIVE_LOSS_OF = RACK",
                         "a rack may hold at most 2 of their 6 segments, so they need 3 racks, and the pool has 2")
                 .doesNotContain("POOL_FULL");
-        assertThat(status()).contains("new data is refused SURVIVE_LOSS_OF = RACK refuses new 4+2 extents");
+        assertThat(status())
+                .contains("189 GiB at 3 replicas", "0 B at 4+2", "SURVIVE_LOSS_OF = RACK refuses new 4+2 extents");
 
         allocate(REPLICAS, 1);
         addNodes("r3", 100);

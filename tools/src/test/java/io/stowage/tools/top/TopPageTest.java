@@ -74,6 +74,7 @@ class TopPageTest {
                     0,
                     0,
                     RebuildPace.NONE,
+                    "",
                     List.of()));
 
     @Test

@@ -29,6 +29,8 @@ public final class RebuildLimitText {
                 "wait while the keeper raises its pace; if it stays low, check the disks, and the keeper's own link if copies pass through it";
             case NOT_REQUESTED -> "if this lasts, read the extent manager's log, and check its load";
             case POSTPONED -> "wait for the next attempt; 'stowage health' reports copies that keep failing";
+            case STALLED ->
+                "read the extent manager's log, and check the daemons that it copies between; a call that hangs needs its restart";
             default -> "";
         };
     }

@@ -56,7 +56,11 @@ public record SurvivalSpaceRow(
             return new UsedLayout(
                     (int) row.pool(),
                     row.tier(),
-                    new LayoutRow(row.width(), row.tolerance(), row.known() == BooleanType.TRUE));
+                    new LayoutRow(
+                            row.width(),
+                            row.tolerance(),
+                            row.known() == BooleanType.TRUE,
+                            Math.max(LayoutRow.NOT_MEASURED, row.newBytes())));
         }
     }
 

@@ -151,7 +151,9 @@ public final class ClusterSetting {
                     "'" + text + "' is not a value of " + key
                             + (quantity != Quantity.COUNT || names.isEmpty()
                                     ? ": " + notAValue.getMessage()
-                                            + (names.isEmpty() ? "" : ", or " + String.join(", ", names))
+                                            + (names.isEmpty()
+                                                    ? ""
+                                                    : "; " + String.join(", ", names) + " is accepted too")
                                     : "; write " + String.join(", ", names.subList(0, names.size() - 1)) + " or "
                                             + names.getLast()),
                     notAValue);

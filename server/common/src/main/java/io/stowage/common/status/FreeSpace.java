@@ -4,7 +4,9 @@ import io.stowage.client.blocking.internal.HeadroomRow;
 import io.stowage.client.blocking.internal.UsableRoomRow;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Observation;
+import io.stowage.server.health.PoolLayouts;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The free space of one tier of a pool as user data, like Ceph's MAX AVAIL: the whole thick extents that the engine
@@ -23,16 +25,25 @@ public record FreeSpace(String amount, String redundancy) {
         if (!observation.emsThatOweReports().isEmpty()) {
             return new FreeSpace("not known", "until all extent managers have reported");
         }
-        return of(row, observation.usable(), observation.extent().bytes());
+        return of(
+                row,
+                observation.usable(),
+                observation.layouts(row),
+                observation.extent().bytes());
     }
 
-    private static FreeSpace of(final HeadroomRow row, final List<UsableRoomRow> usable, final long extentBytes) {
+    private static FreeSpace of(
+            final HeadroomRow row,
+            final List<UsableRoomRow> usable,
+            final PoolLayouts layouts,
+            final long extentBytes) {
         return usable.stream()
                 .filter(fit -> fit.pool() == row.pool() && fit.tier() == row.tier())
                 .findFirst()
                 .map(fit -> new FreeSpace(
-                        userData(row, fit.extentsOfThree(), 3, extentBytes),
-                        "at 3 replicas, or " + userData(row, fit.extentsOfTwo(), 2, extentBytes) + " at 2"))
+                        roundedDown(fit.extentsOfThree() * extentBytes),
+                        "at 3 replicas, or " + roundedDown(fit.extentsOfTwo() * extentBytes) + " at 2"
+                                + others(layouts)))
                 .orElse(new FreeSpace("not known", "as user data: the server is too old"));
     }
 
@@ -41,9 +52,12 @@ public record FreeSpace(String amount, String redundancy) {
         return "the licence has expired; after its renewal, new data may take " + Text.bytes(row.newBytes()) + " raw";
     }
 
-    private static String userData(
-            final HeadroomRow row, final long extents, final int replicas, final long extentBytes) {
-        return roundedDown(Math.min(extents, row.newBytes() / replicas / Math.max(1, extentBytes)) * extentBytes);
+    private static String others(final PoolLayouts layouts) {
+        return layouts.layouts().stream()
+                .filter(layout -> !PoolLayouts.isCommon(layout))
+                .map(layout -> ", or " + roundedDown(layout.newBytes() / layout.width() * layout.needed()) + " at "
+                        + PoolLayouts.name(layout))
+                .collect(Collectors.joining());
     }
 
     /**

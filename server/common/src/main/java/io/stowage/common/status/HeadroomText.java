@@ -6,6 +6,7 @@ import io.stowage.codecs.FailureDomain;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Observation;
 import io.stowage.server.health.PoolFreeSpace;
+import io.stowage.server.health.PoolLayouts;
 import io.stowage.server.health.WorstLoss;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,12 @@ public final class HeadroomText {
      * @param loss the effect of losing the pool's largest failure domain; null if the server is too old to report it.
      * @param limits what the pool's survival rule keeps from new data.
      */
-    static List<String> rawFree(final HeadroomRow row, final @Nullable WorstLoss loss, final List<String> limits) {
-        return loss == null ? List.of(legacyHeadroom(row)) : PoolFreeSpace.available(row, limits);
+    static List<String> rawFree(
+            final HeadroomRow row,
+            final @Nullable WorstLoss loss,
+            final PoolLayouts layouts,
+            final List<String> limits) {
+        return loss == null ? List.of(legacyHeadroom(row)) : PoolFreeSpace.available(row, layouts, limits);
     }
 
     /**
@@ -35,11 +40,16 @@ public final class HeadroomText {
      * worst single failure if that cannot be rebuilt in full.
      */
     public static List<String> rebuild(final HeadroomRow row, final Observation observation) {
-        return rebuild(
+        final @Nullable WorstLoss loss = observation.worstLoss(row);
+        final List<String> lines = new ArrayList<>(rebuild(
                 row,
-                observation.worstLoss(row),
+                loss,
                 observation.hasUnreachableChunks(),
-                observation.safety().isUnprotected(row));
+                observation.safety().isUnprotected(row)));
+        if (loss != null && !loss.isFullyRebuildable()) {
+            lines.add(lines.removeLast() + observation.layouts(row).rebuildCaveat());
+        }
+        return lines;
     }
 
     static List<String> rebuild(
@@ -63,11 +73,11 @@ public final class HeadroomText {
      * Describes free space on a node that is unusable because other nodes lack space for an extent's other replicas or
      * shards; empty if there is none.
      */
-    static String stranded(final UsableRoomRow row, final String node) {
+    static String stranded(final UsableRoomRow row, final String node, final PoolLayouts layouts) {
         return row.strandedNode() == 0
                 ? ""
-                : Text.bytes(row.strandedThere()) + " on " + node + " cannot be used: that needs "
-                        + Text.bytes(row.missingBytes()) + " more on other nodes";
+                : Text.bytes(row.strandedThere()) + " on " + node + " cannot be used" + layouts.qualifier()
+                        + ": that needs " + Text.bytes(row.missingBytes()) + " more on other nodes";
     }
 
     /**

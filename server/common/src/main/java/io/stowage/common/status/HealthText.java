@@ -4,6 +4,7 @@ import io.stowage.common.text.Text;
 import io.stowage.server.health.Diagnosis;
 import io.stowage.server.health.Finding;
 import io.stowage.server.health.Level;
+import io.stowage.server.health.OfferedCommand;
 import io.stowage.server.health.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,6 @@ public final class HealthText {
         if (more > 0) {
             lines.add(indent + "and " + Text.count(more) + " more; --all names them");
         }
-        lines.add(indent + "-> " + finding.hint());
+        lines.add(indent + "-> " + OfferedCommand.withCautions(finding.hint()));
     }
 }

@@ -32,19 +32,19 @@ public final class NewRefusals {
         return of(state, fleet, without(fleet, removed));
     }
 
-    /** Returns a warning for each layout that would be refused once a node is at another location. */
+    /** Returns a warning for each layout that would be refused once some nodes are at another location. */
     public static List<String> afterMove(
             final BlockingQueries state,
             final Fleet fleet,
-            final int node,
+            final List<Integer> moved,
             final String zone,
             final String rack,
             final String brick) {
         final List<NodeRow> nodes = fleet.nodes().stream()
-                .map(row -> row.node() != node
+                .map(row -> !moved.contains(row.node())
                         ? row
                         : new NodeRow(
-                                node,
+                                row.node(),
                                 row.name(),
                                 row.dataIp(),
                                 zone.strip(),

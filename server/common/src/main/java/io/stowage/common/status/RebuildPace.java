@@ -2,6 +2,7 @@ package io.stowage.common.status;
 
 import io.stowage.client.blocking.RebuildLimitRow;
 import io.stowage.client.blocking.internal.RecoveryRow;
+import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.RebuildLimit;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.Text;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class RebuildPace {
     /** The pace of a rebuild that nothing limits, or of a server that is too old to say. */
     public static final RebuildPace NONE =
-            new RebuildPace(List.of(), List.of(), Fleet.NONE, 0, UnaryOperator.identity());
+            new RebuildPace(List.of(), List.of(), Fleet.NONE, 0, RebuildCap.NONE, UnaryOperator.identity());
 
     private static final long HOUR_MS = 3_600_000;
 
@@ -60,6 +61,8 @@ public final class RebuildPace {
     /** The number of nodes that can take part in the rebuild. */
     private final int nodes;
 
+    private final RebuildCap cap;
+
     /** Adds the values of the settings that a remedy names. */
     private final UnaryOperator<String> withValues;
 
@@ -68,6 +71,7 @@ public final class RebuildPace {
             final List<RecoveryRow> recovery,
             final Fleet fleet,
             final int nodes,
+            final RebuildCap cap,
             final UnaryOperator<String> withValues) {
         final Map<Integer, RecoveryRow> work = recovery.stream().collect(Collectors.toMap(RecoveryRow::em, row -> row));
         causes = limits.stream()
@@ -82,6 +86,7 @@ public final class RebuildPace {
                 .toList();
         this.fleet = fleet;
         this.nodes = nodes;
+        this.cap = cap;
         this.withValues = withValues;
     }
 
@@ -92,6 +97,7 @@ public final class RebuildPace {
                         "limit", cause.limit,
                         "cause", describe(cause),
                         "remedy", withValues.apply(cause.first().remedy()),
+                        "command", command(cause),
                         "missing", cause.missing(),
                         "ems", cause.ems.stream().map(em -> em.row.em()).toList(),
                         "node", cause.first().node() == 0 ? null : cause.first().node()))
@@ -101,8 +107,29 @@ public final class RebuildPace {
     void addLines(final List<String> lines) {
         for (final Cause cause : causes) {
             lines.add("limit     " + describe(cause));
-            lines.add("remedy    " + withValues.apply(cause.first().remedy()));
+            lines.add("remedy    " + withValues.apply(cause.first().remedy())
+                    + (command(cause) == null ? "" : ": '" + command(cause) + '\''));
         }
+    }
+
+    private static @Nullable String command(final Cause cause) {
+        return cause.limit == RebuildLimit.RATE_CAP
+                ? "stowage config reset " + ConfigKey.COPY_BYTES_PER_SECOND_PER_NODE
+                : null;
+    }
+
+    /** Names what the segments wait for that the server has refused a slot. */
+    String awaited() {
+        final String limits = causes.stream()
+                .map(cause -> switch (cause.limit) {
+                    case DISK_SLOTS -> "a free slot";
+                    case NODE_LINK -> "a node's link";
+                    case RATE_CAP -> "the cap";
+                    default -> "";
+                })
+                .filter(limit -> !limit.isEmpty())
+                .collect(Collectors.joining(" or "));
+        return causes.isEmpty() ? "a free slot" : limits.isEmpty() ? "their turn" : limits;
     }
 
     private String describe(final Cause cause) {
@@ -120,18 +147,22 @@ public final class RebuildPace {
         return switch (cause.limit) {
             case DISK_SLOTS -> "the disks' slots" + node;
             case NODE_LINK -> "the nodes' links" + node;
-            case RATE_CAP -> "the operator's cap on each node" + node;
+            case RATE_CAP -> "the operator's cap of " + Text.bytes(cap.bytesPerSecond()) + "/s on each node" + node;
             case SPACE -> "space, a separate domain or a chunk to read from";
             case COPY_LIMIT -> "the own limit of " + ems + ": " + atOnce;
             case LIKELY_COPY_LIMIT -> "probably the own limit of " + ems + ": " + atOnce;
             case COPY_PACE -> "the adaptive pace of " + ems + ": " + atOnce;
             case POSTPONED -> "rebuilds postponed by " + ems;
+            case STALLED -> "copies of " + ems + " that do not finish";
             default -> "too few requests from " + ems;
         };
     }
 
     /** Returns why no time can be estimated under these limits; empty if one can. */
     String obstacleToEstimate() {
+        if (!limitedBy(RebuildLimit.STALLED).isEmpty()) {
+            return "not known while the running copies do not finish";
+        }
         if (!limitedBy(RebuildLimit.NOT_REQUESTED).stream().allMatch(em -> em.work.repositions() > 0)) {
             return "not known while an extent manager requests no copies";
         }
@@ -172,6 +203,14 @@ public final class RebuildPace {
      */
     long capDelayMs() {
         return durationMs((long) COPIES_AHEAD_OF_CAP * nodes, perHour(limitedBy(RebuildLimit.RATE_CAP)), HOUR_MS);
+    }
+
+    /**
+     * Returns the time that the cap imposes if the segments all need the same few nodes, or 0. The measured rate does not
+     * show that, because the segments that other nodes can take go first.
+     */
+    long narrowestCapMs(final long segments) {
+        return cap.durationMs(segments + COPIES_AHEAD_OF_CAP);
     }
 
     private static long perHour(final List<Limited> ems) {

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param slots the limit on concurrent copies, summed over all healthy chunks. If pools override the limit, only
  *     those with a rebuild count.
  * @param pace what limits the rebuild.
+ * @param blocker why some or all of it cannot start, whatever the free space; empty if nothing blocks it.
  * @param nodesOfUnknownSpeed the nodes whose link does not limit their copies, because its speed is not known.
  */
 public record Recovery(
@@ -46,6 +47,7 @@ public record Recovery(
         long slots,
         long held,
         RebuildPace pace,
+        String blocker,
         List<NodeRow> nodesOfUnknownSpeed) {
     /**
      * The ratio of actual to ideal rebuild time in the worst measured scenario. Ideally, every chunk always runs its
@@ -92,7 +94,11 @@ public record Recovery(
                                 observation.recovery(),
                                 fleet,
                                 countNodes(fleet, pools),
+                                RebuildCap.of(observation, fleet),
                                 remedy -> observation.settings().withValues(remedy, pools)),
+                RebuildBlocker.ofAnyPool(observation)
+                        .map(each -> each.cause(observation))
+                        .orElse(""),
                 nodesOfUnknownSpeed(operator, fleet));
     }
 
@@ -104,7 +110,7 @@ public record Recovery(
                 .count();
     }
 
-    private static boolean isResponsive(final ChunkRow chunk) {
+    static boolean isResponsive(final ChunkRow chunk) {
         return chunk.health() == Health.HEALTHY || chunk.health() == Health.WARNING;
     }
 
@@ -154,11 +160,17 @@ public record Recovery(
         final long currentMs = Math.max(allSlotsMs(), pace.currentMs(steering.repositionMs()));
         return leastMs() == 0
                 ? 0
-                : Math.round(WORST_CASE_FACTOR * currentMs) + steering.repositionMs() + pace.capDelayMs();
+                : Math.max(
+                                Math.round(WORST_CASE_FACTOR * currentMs) + pace.capDelayMs(),
+                                pace.narrowestCapMs(missing()))
+                        + steering.repositionMs();
     }
 
     private boolean isEstimable() {
-        return slots > 0 && missing() > 0 && pace.obstacleToEstimate().isEmpty();
+        return slots > 0
+                && blocker.isEmpty()
+                && missing() > 0
+                && pace.obstacleToEstimate().isEmpty();
     }
 
     /** Returns the time left if every healthy chunk always runs its maximum number of copies. */
@@ -210,7 +222,8 @@ public record Recovery(
                 + (steering.repositionMs() == 0 ? "" : ", " + seconds(steering.repositionMs()) + " each on average")
                 + "; " + Text.count(held) + " of " + Text.count(slots, "slot") + " taken");
         if (sum(RecoveryRow::waitingForSlot) + sum(RecoveryRow::waitingForSpace) > 0) {
-            lines.add("waiting   " + Text.count(sum(RecoveryRow::waitingForSlot)) + " for a free slot, "
+            lines.add("waiting   " + Text.count(sum(RecoveryRow::waitingForSlot)) + " for "
+                    + (blocker.isEmpty() ? pace.awaited() : "the rebuild to be unblocked") + ", "
                     + Text.count(sum(RecoveryRow::waitingForSpace))
                     + " for space, a separate domain or a chunk to read from");
         }
@@ -297,6 +310,9 @@ public record Recovery(
         if (sum(RecoveryRow::waitingForSpace) >= Math.max(1, sum(RecoveryRow::missing))) {
             return "blocked: all of them wait for space, a separate domain or a chunk to read from";
         }
+        if (!blocker.isEmpty()) {
+            return "blocked: " + blocker;
+        }
         if (slots == 0) {
             return "blocked: REPOSITION_LIMIT_PER_CHUNK is 0, or no chunk is healthy";
         }
@@ -309,7 +325,10 @@ public record Recovery(
         if (steering.repositionMs() == 0) {
             return "not known until the first reposition has finished";
         }
-        return isEstimable() ? Text.duration(leastMs()) + " to " + Text.duration(mostMs()) : pace.obstacleToEstimate();
+        // Durations are printed in whole seconds, and the upper end must not be rounded down.
+        return isEstimable()
+                ? Text.duration(leastMs()) + " to " + Text.duration(Math.ceilDiv(mostMs(), 1_000) * 1_000)
+                : pace.obstacleToEstimate();
     }
 
     private static String seconds(final long ms) {

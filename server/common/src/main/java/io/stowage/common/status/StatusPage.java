@@ -52,16 +52,27 @@ public final class StatusPage {
 
     private StatusPage() {}
 
+    /** How much the text says about a healthy cluster. One with findings always gets the full text. */
+    public enum Detail {
+        BRIEF,
+        FULL
+    }
+
     public static Page page(final BlockingQueries operator, final Observation observation) {
-        return page(operator, observation, false);
+        return page(operator, observation, Detail.FULL);
+    }
+
+    public static Page page(final BlockingQueries operator, final Observation observation, final Detail detail) {
+        return page(operator, observation, detail, false);
     }
 
     /** Returns the page of a replayed state. The journal does not say which feature level the servers could reach. */
     public static Page pastPage(final BlockingQueries replayed, final Observation observation) {
-        return page(replayed, observation, true);
+        return page(replayed, observation, Detail.FULL, true);
     }
 
-    private static Page page(final BlockingQueries operator, final Observation observation, final boolean isPast) {
+    private static Page page(
+            final BlockingQueries operator, final Observation observation, final Detail detail, final boolean isPast) {
         final ClusterStatus status = observation.status();
         final List<HeadroomRow> headroom =
                 observation.isLicenceExpired() ? new CapacityQueries(operator).headroom() : observation.headroom();
@@ -104,15 +115,37 @@ public final class StatusPage {
                                 .with("leftBytes", row.toMoveBytes() + row.underWayBytes()))
                         .toList());
         final String level = isPast ? "level " + features.level() : featureLevelText(features, diagnosis);
+        if (detail == Detail.BRIEF && isUneventful(observation, diagnosis, features)) {
+            return Page.of(
+                    json,
+                    BriefStatus.of(observation, withoutSmart)
+                            .add("members", encryption(observation))
+                            .add("features", level)
+                            .text());
+        }
         return Page.of(
-                json,
-                text(
-                        observation,
-                        stranded(observation.fleet().nodes(), usable),
-                        level,
-                        diagnosis,
-                        maintained,
-                        withoutSmart));
+                json, text(observation, stranded(observation, usable), level, diagnosis, maintained, withoutSmart));
+    }
+
+    private static boolean isUneventful(
+            final Observation observation, final Diagnosis diagnosis, final RulesStatus features) {
+        return diagnosis.findings().isEmpty()
+                && features.level() >= features.newestLevel()
+                && observation.safety().stopLock() == null
+                && balancing(observation).isEmpty();
+    }
+
+    /** Returns an empty string for a standalone server. */
+    private static String encryption(final Observation observation) {
+        final Boolean isEncrypted = isEncrypted(observation);
+        return isEncrypted == null
+                ? ""
+                : "encryption between them is " + (isEncrypted ? "on" : "off (cluster.encryption)");
+    }
+
+    static String topology(final ClusterStatus s) {
+        return Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
+                + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool");
     }
 
     private static Json.Fields survivalSpace(final SurvivalSpaceRow row, final Fleet fleet) {
@@ -147,15 +180,16 @@ public final class StatusPage {
      * Describes, for each pool and tier in {@code usable}, the free space on one node that is unusable because the
      * other nodes are too full; an empty string where there is none to report.
      */
-    private static List<String> stranded(final List<NodeRow> nodes, final List<UsableRoomRow> usable) {
+    private static List<String> stranded(final Observation observation, final List<UsableRoomRow> usable) {
         return usable.stream()
                 .map(row -> HeadroomText.stranded(
                         row,
-                        nodes.stream()
+                        observation.fleet().nodes().stream()
                                 .filter(node -> node.node() == row.strandedNode())
                                 .map(NodeRow::name)
                                 .findFirst()
-                                .orElse("node " + row.strandedNode())))
+                                .orElse("node " + row.strandedNode()),
+                        observation.survivalSpace().layouts(row.pool(), row.tier())))
                 .toList();
     }
 
@@ -179,21 +213,16 @@ public final class StatusPage {
                     "disks     no SMART data from " + Text.count(withoutSmart, "chunk")
                             + ", so no failure is predicted there; on physical disks, the agent needs the privileges in docs/reference/probes.md");
         }
-        lines.add(
-                "topology  " + Text.count(s.zones(), "zone") + ", " + Text.count(s.racks(), "rack") + ", "
-                        + Text.count(s.nodes(), "node") + ", " + Text.count(s.pools(), "pool")
-                        + (s.topologyStable()
-                                ? ""
-                                : "; changed recently (not a fault: balance, spread repair and new capabilities of daemons wait for it to settle)"));
+        lines.add("topology  " + topology(s) + (s.topologyStable() ? "" : "; changed recently, so balance waits"));
         lines.add("clients   " + Text.count(s.ems(), "extent manager"));
         if (fullDisk != null) {
             lines.add("free      "
                     + (isRefusing ? REFUSING : "space is granted only until the members' own disks are full"));
         }
         addFreeSpace(lines, observation, headroom, stranded);
-        addFill(lines, "capacity  ", fill(observation, Tier.CAPACITY));
+        addFill(lines, "capacity  ", observation, Tier.CAPACITY);
         if (s.performanceBytes() > 0) {
-            addFill(lines, "perform.  ", fill(observation, Tier.PERFORMANCE));
+            addFill(lines, "perform.  ", observation, Tier.PERFORMANCE);
         }
         addTiers(lines, observation.tiers());
         addSurvival(lines, observation.safety());
@@ -217,9 +246,8 @@ public final class StatusPage {
         }
         lines.add("log       position " + Text.count(s.position()) + ", " + Text.count(s.commands()) + " commands, "
                 + Instant.ofEpochMilli(s.timeMs()));
-        final Boolean isEncrypted = isEncrypted(observation);
-        if (isEncrypted != null) {
-            lines.add("members   encryption between them is " + (isEncrypted ? "on" : "off (cluster.encryption)"));
+        if (isEncrypted(observation) != null) {
+            lines.add("members   " + encryption(observation));
         }
         lines.add("features  " + featureLevel);
         return lines.stream()
@@ -242,7 +270,7 @@ public final class StatusPage {
                 lines.add(indent + FreeSpace.afterRenewal(row));
                 continue;
             }
-            HeadroomText.rawFree(row, observation.worstLoss(row), observation.ruleLimits(row))
+            HeadroomText.rawFree(row, observation.worstLoss(row), observation.layouts(row), observation.ruleLimits(row))
                     .forEach(line -> lines.add(indent + line));
             observation
                     .thinSpace(row)
@@ -296,7 +324,7 @@ public final class StatusPage {
      * Summarises the chunk counts by state, omitting abnormal states that no chunk is in. {@code maintained} is the
      * number of chunks on nodes in maintenance.
      */
-    private static String chunks(final ClusterStatus s, final int faulty, final int maintained) {
+    static String chunks(final ClusterStatus s, final int faulty, final int maintained) {
         // The server's count of healthy chunks includes the faulty ones, and comes from another query.
         final int healthy = Math.max(0, s.healthy() - faulty);
         return Text.count(s.chunks()) + ": " + Text.count(healthy) + " healthy, " + Text.count(s.eligible())
@@ -350,12 +378,28 @@ public final class StatusPage {
         }
     }
 
-    private static Fill fill(final Observation observation, final Tier tier) {
+    static Fill fill(final Observation observation, final Tier tier) {
         return Fill.of(observation.headroom(), observation.fleet(), row -> row.tier() == tier);
     }
 
-    private static void addFill(final List<String> lines, final String head, final Fill fill) {
-        lines.add(head + Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH) + ' ' + fill.usable());
+    static String bar(final Fill fill) {
+        return Text.bar(fill.usedBytes(), fill.usableBytes(), BAR_WIDTH);
+    }
+
+    /** Returns the words that a tier's usable space needs if one of its pools has several layouts. */
+    static String qualifier(final Observation observation, final Tier tier) {
+        return observation.headroom().stream()
+                .filter(row -> row.tier() == tier)
+                .map(row -> observation.layouts(row).qualifier())
+                .filter(words -> !words.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static void addFill(
+            final List<String> lines, final String head, final Observation observation, final Tier tier) {
+        final Fill fill = fill(observation, tier);
+        lines.add(head + bar(fill) + ' ' + fill.usable() + qualifier(observation, tier));
         lines.add(" ".repeat(LABEL_WIDTH) + fill.raw());
     }
 }

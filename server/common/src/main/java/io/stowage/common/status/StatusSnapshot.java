@@ -146,16 +146,19 @@ public final class StatusSnapshot {
             freeSpaceLines.addAll(
                     isRefusing
                             ? List.of(StatusPage.REFUSING)
-                            : PoolFreeSpace.available(row, observation.ruleLimits(row)));
+                            : PoolFreeSpace.available(row, observation.layouts(row), observation.ruleLimits(row)));
             observation
                     .thinSpace(row)
                     .flatMap(thin -> thin.caveat(row.newBytes()))
                     .ifPresent(freeSpaceLines::add);
         }
-        final boolean isLimited =
-                observation.isLicenceExpired() || isRefusing || row.newBytes() == 0 || freeSpaceLines.size() > 1;
+        final boolean isLimited = observation.isLicenceExpired()
+                || isRefusing
+                || row.newBytes() == 0
+                || freeSpaceLines.size() > 1
+                || observation.layouts(row).layouts().stream().anyMatch(layout -> layout.newBytes() == 0);
         final List<String> limits = isLimited ? List.copyOf(freeSpaceLines) : List.of();
-        freeSpaceLines.add(fill.usable());
+        freeSpaceLines.add(fill.usable() + observation.layouts(row).qualifier());
         freeSpaceLines.add(fill.raw());
         return Json.with("name", row.name())
                 .with("tier", row.tier())
@@ -167,6 +170,7 @@ public final class StatusSnapshot {
                 .with("losable", HeadroomText.losableDomains(row))
                 .with("loss", HeadroomText.rebuild(row, observation))
                 .with("survives", safety.map(SurvivalText::brief).orElse(""))
+                .with("rule", safety.map(SurvivalText::rule).orElse(""))
                 .with("survival", safety.map(SafetyJson::pool).orElse(null));
     }
 

@@ -9,6 +9,7 @@ import io.stowage.codecs.ResetPoolConfigDecoder;
 import io.stowage.codecs.RevokeDecoder;
 import io.stowage.codecs.SetConfigDecoder;
 import io.stowage.codecs.SetPoolConfigDecoder;
+import io.stowage.common.config.AuditText;
 import io.stowage.common.config.ClusterSetting;
 import io.stowage.common.journal.AppliedCommand;
 import io.stowage.common.journal.ItemResult;
@@ -59,7 +60,7 @@ final class OperatorEvents implements EventSource {
             return;
         }
         final String name = audit == null ? CommandShape.nameOf(command.templateId()) : audit.command();
-        final String details = audit == null || audit.details().isEmpty() ? "" : " (" + audit.details() + ')';
+        final String details = audit == null || audit.details().isEmpty() ? "" : " (" + AuditText.details(audit) + ')';
         if (command.isRefused()) {
             final String codes = ItemResult.codes(command.result(), command.reason());
             summary.add(

@@ -14,15 +14,13 @@ import io.stowage.codecs.wire.Templates;
 import io.stowage.common.journal.AppliedCommand;
 import io.stowage.common.text.Text;
 import io.stowage.server.health.Level;
+import io.stowage.server.history.JournalHistory;
 import io.stowage.server.host.HostEntryFrames;
 import java.util.Map;
 import java.util.NavigableMap;
 
 /** Reports the server itself: starts, pauses, elections, restores and upgrades. */
 final class ServerEvents implements EventSource {
-    /** The server logs a tick every second by default. */
-    private static final long MAX_SILENCE_MS = 5_000;
-
     private static final Topic CREATED = Topic.ofSentences(SERVER, Level.OK, "The cluster was created");
     private static final Topic RESTARTED = Topic.ofSentences(SERVER, Level.WARN, "The server restarted");
     private static final Topic PAUSED = Topic.ofSentences(SERVER, Level.WARN, "Nothing was logged for a while");
@@ -76,12 +74,12 @@ final class ServerEvents implements EventSource {
         }
         final long passedMs = command.timeMs() - previousMs;
         isFirstStart &= passedMs == 0;
-        if (passedMs > MAX_SILENCE_MS) {
+        if (passedMs > JournalHistory.MAX_SILENCE_MS) {
             summary.add(
                     PAUSED,
                     "Nothing was logged for " + Text.duration(passedMs)
                             + ": the server was down or had no leader, or its clock jumped.");
-        } else if (passedMs < -MAX_SILENCE_MS) {
+        } else if (passedMs < -JournalHistory.MAX_SILENCE_MS) {
             summary.add(CLOCK, "The server's clock was set back by " + Text.duration(-passedMs) + '.');
         }
         addElections(command.timeMs());

@@ -341,7 +341,7 @@ class DiagnosisTest {
                 WARN CHUNK_ISOLATED: 2 chunks isolated: they receive no new data
                     chunk 4 (n1:10204)
                     and 1 more; --all names them
-                    -> 'stowage chunk peers CHUNK' shows the paths; 'stowage chunk isolate CHUNK off' ends the isolation""");
+                    -> 'stowage chunk peers 4' shows the paths; 'stowage chunk isolate 4 off' ends the isolation; likewise for the others""");
         assertThat(HealthText.of(inputs.diagnosis(), Integer.MAX_VALUE, true))
                 .startsWith("\033[33mWARN\033[0m CHUNK_FAULTY")
                 .contains("chunk 5 (n1:10205)")

@@ -12,6 +12,7 @@ import io.stowage.codecs.Health;
 import io.stowage.codecs.Isolation;
 import io.stowage.codecs.Tier;
 import io.stowage.server.health.Fleet;
+import io.stowage.server.health.PoolLayouts;
 import io.stowage.server.health.WorstLoss;
 import java.util.ArrayList;
 import java.util.List;
@@ -228,7 +229,7 @@ class HeadroomTextTest {
             final boolean isAdditionalLoss,
             final boolean isUnprotected) {
         final List<String> lines = new ArrayList<>(HeadroomText.rebuild(row, loss, isAdditionalLoss, isUnprotected));
-        lines.addAll(HeadroomText.rawFree(row, loss, List.of()));
+        lines.addAll(HeadroomText.rawFree(row, loss, PoolLayouts.PLAIN, List.of()));
         return lines;
     }
 }

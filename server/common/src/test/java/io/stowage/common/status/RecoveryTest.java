@@ -94,6 +94,7 @@ class RecoveryTest {
                 slots,
                 held,
                 RebuildPace.NONE,
+                "",
                 List.of());
     }
 }

@@ -33,13 +33,13 @@ final class LocklessCheck {
                 && new SpreadQueries(state)
                         .spread().stream().anyMatch(row -> row.nodes().none() > 0)) {
             final List<String> reasons = List.of("some extents depend on a single node", busy);
-            return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), List.of(), List.of(), false);
+            return StopReport.notKnown(reasons, List.of());
         }
         final List<String> obstacles = waivers.ignoresUnexplained()
                 ? List.of()
                 : UnexplainedOption.obstacles(state, StopReport.chunkIds(state, set));
         if (report.answer() == Answer.YES && !obstacles.isEmpty()) {
-            return new StopReport(Answer.NOT_KNOWN, obstacles, List.of(busy), List.of(), List.of(), false);
+            return StopReport.notKnown(obstacles, List.of(busy));
         }
         return report.withCautions(List.of(busy));
     }

@@ -87,7 +87,7 @@ public final class MaintenanceCommand extends ActionCommand {
         if (switched.equals("off")) {
             return printOutcome(
                     operator.command(() -> operator.client().maintenance(node, 0, false)),
-                    "node " + node + " is back in service",
+                    "node " + named.label(node) + " is back in service",
                     "node",
                     node);
         }
@@ -135,7 +135,7 @@ public final class MaintenanceCommand extends ActionCommand {
             if (outcome.reason() != Reason.STOP_CHECK_PENDING) {
                 return printOutcome(
                         outcome,
-                        "node " + node + " is in maintenance until " + StopSession.deadline(lengthMs),
+                        "node " + named.label(node) + " is in maintenance until " + StopSession.deadline(lengthMs),
                         "node",
                         node);
             }

@@ -5,6 +5,8 @@ import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.StopResult;
 import io.stowage.client.blocking.internal.ClusterQueries;
 import io.stowage.client.blocking.internal.ManagerQueries;
+import io.stowage.client.blocking.internal.SpreadQueries;
+import io.stowage.client.blocking.internal.SpreadRow;
 import io.stowage.client.blocking.internal.TroubleRow;
 import io.stowage.codecs.SpreadReportState;
 import io.stowage.codecs.StopAnswer;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param emsToQuery the extent managers that could resolve a "not known" answer.
  * @param ems the server's result for each extent manager; empty if the answer was inferred locally.
  * @param awaitsCount whether a needed extent count is likely to arrive soon, although the server did not wait for it.
+ * @param unreadableNow the extents of the whole cluster that are unreadable already.
  */
 record StopReport(
         Answer answer,
@@ -40,7 +43,17 @@ record StopReport(
         List<String> cautions,
         List<Integer> emsToQuery,
         List<StopResult.Em> ems,
-        boolean awaitsCount) {
+        boolean awaitsCount,
+        long unreadableNow) {
+
+    static StopReport notKnown(final List<String> reasons, final List<String> cautions) {
+        return new StopReport(Answer.NOT_KNOWN, reasons, cautions, List.of(), List.of(), false, 0);
+    }
+
+    private static long unreadableNow(final BlockingQueries state) {
+        return new SpreadQueries(state)
+                .spread().stream().mapToLong(SpreadRow::unreadable).sum();
+    }
 
     /**
      * Infers whether the nodes may stop from the server's per-chunk totals and known faults, without asking the extent
@@ -49,7 +62,7 @@ record StopReport(
     static StopReport inferred(final BlockingQueries state, final StopSet set) {
         final Fleet fleet = Fleet.of(state);
         final StopCheck check = new StopCheck(state, fleet, set.chunks(fleet));
-        return new StopReport(check.answer(), check.reasons(), List.of(), check.emsToQuery(), List.of(), false);
+        return new StopReport(check.answer(), check.reasons(), List.of(), check.emsToQuery(), List.of(), false, 0);
     }
 
     /**
@@ -59,13 +72,16 @@ record StopReport(
      */
     static StopReport of(final BlockingQueries state, final StopSet set, final StopResult result) {
         final List<StopResult.Em> ems = result.ems();
+        final long unreadableNow = unreadableNow(state);
         if (result.answer() == StopAnswer.NO) {
             final List<String> reasons = ems.stream()
                     .filter(em -> em.unreadable() + em.unwritable() > 0)
-                    .map(em -> name(em.em()) + ' ' + (em.unreadable() > 0 ? unreadable(em) : belowQuorum(em)))
+                    .map(em -> name(em.em())
+                            + ' '
+                            + (em.unreadable() > 0 ? unreadable(em, unreadableNow) : belowQuorum(em)))
                     .collect(Collectors.toCollection(ArrayList::new));
             reasons.addAll(othersOutOfService(state, set));
-            return new StopReport(Answer.NO, reasons, List.of(), List.of(), ems, false);
+            return new StopReport(Answer.NO, reasons, List.of(), List.of(), ems, false, unreadableNow);
         }
         // Refused reports are no part of the replicated state, so the server's answer ignores them.
         final List<Integer> refused = new ClusterQueries(state)
@@ -75,11 +91,11 @@ record StopReport(
                         .filter(id -> ems.stream().noneMatch(em -> em.em() == id && em.basis() == StopBasis.COUNTED))
                         .toList();
         if (result.answer() == StopAnswer.YES && refused.isEmpty()) {
-            return yes(ems);
+            return yes(ems, unreadableNow);
         }
         final StopReport bySums = inferred(state, set);
         if (result.answer() != StopAnswer.YES && bySums.answer() == Answer.NO) {
-            return new StopReport(Answer.NO, bySums.reasons(), List.of(), List.of(), ems, false);
+            return new StopReport(Answer.NO, bySums.reasons(), List.of(), List.of(), ems, false, unreadableNow);
         }
         final List<String> reasons = ems.stream()
                 .filter(StopReport::isUncertain)
@@ -102,11 +118,14 @@ record StopReport(
                         .reporters().stream()
                                 .anyMatch(
                                         row -> row.state() == SpreadReportState.CURRENT && refused.contains(row.em()));
-        return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), emsToQuery, ems, awaitsCount);
+        return new StopReport(Answer.NOT_KNOWN, reasons, List.of(), emsToQuery, ems, awaitsCount, unreadableNow);
     }
 
-    private static StopReport yes(final List<StopResult.Em> ems) {
+    private static StopReport yes(final List<StopResult.Em> ems, final long unreadableNow) {
         final List<String> cautions = new ArrayList<>();
+        if (unreadableNow > 0) {
+            cautions.add("unreadable already: " + Text.count(unreadableNow, "extent") + " on other nodes");
+        }
         for (final StopResult.Em em : ems) {
             if (em.unwritable() > 0) {
                 cautions.add(name(em.em()) + ' ' + belowQuorum(em));
@@ -119,7 +138,7 @@ record StopReport(
         final List<String> reasons = ems.isEmpty()
                 ? List.of("nothing is read from there")
                 : ems.stream().map(em -> name(em.em()) + ' ' + finding(em)).toList();
-        return new StopReport(Answer.YES, reasons, cautions, List.of(), ems, false);
+        return new StopReport(Answer.YES, reasons, cautions, List.of(), ems, false, unreadableNow);
     }
 
     /**
@@ -153,7 +172,8 @@ record StopReport(
                 Stream.concat(cautions.stream(), more.stream()).toList(),
                 emsToQuery,
                 ems,
-                awaitsCount);
+                awaitsCount,
+                unreadableNow);
     }
 
     int exitCode() {
@@ -205,8 +225,10 @@ record StopReport(
         };
     }
 
-    private static String unreadable(final StopResult.Em em) {
-        return "has " + Text.count(em.unreadable(), "extent") + " that would become unreadable, such as extent "
+    private static String unreadable(final StopResult.Em em, final long unreadableNow) {
+        return "has " + Text.count(em.unreadable(), "extent")
+                + (unreadableNow > 0 ? " there that would stay or become" : " that would become")
+                + " unreadable, such as extent "
                 + em.example();
     }
 

@@ -14,7 +14,10 @@ final class StopText {
      * @param coversWrites whether the check required the write quorum.
      */
     static Lines of(final StopReport report, final String names, final boolean coversWrites) {
-        final String claim = "all data stays readable" + (coversWrites ? " and writable" : "") + " without " + names;
+        final boolean isAllReadable = report.unreadableNow() == 0;
+        final String claim =
+                (isAllReadable ? "all data stays readable" : "the data that is readable now stays readable")
+                        + (coversWrites ? " and writable" : "") + " without " + names;
         final boolean isOnlyWrites = report.objectsOnlyToWrites();
         final Lines lines = new Lines();
         switch (report.answer()) {
@@ -25,7 +28,11 @@ final class StopText {
                                 (isOnlyWrites ? "writes would be blocked" : "data cannot be read") + " without "
                                         + names)
                         .add("because", report.reasons())
-                        .add("remedy", "stop fewer nodes, or " + DRAIN);
+                        .add(
+                                "remedy",
+                                isAllReadable
+                                        ? "stop fewer nodes, or " + DRAIN
+                                        : "first bring back the unreadable data; 'stowage health' says how");
             case NOT_KNOWN ->
                 lines.add("not known", "whether " + claim)
                         .add("because", report.reasons())

@@ -9,8 +9,10 @@ import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.keeper.internal.calls.CallDispatcher;
 import io.stowage.client.keeper.internal.listing.DiskAccess;
+import io.stowage.client.space.SpaceClass;
 import io.stowage.client.space.internal.ManagerProtocol;
 import io.stowage.codecs.PolicyObstacle;
+import io.stowage.codecs.Provision;
 import java.util.EnumSet;
 import java.util.Set;
 import org.agrona.collections.LongHashSet;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("doclint:missing")
 public final class PolicyObstacles {
+    private static final int DEFAULT_POOL = 1;
+
     private final DiskAccess disks;
     private final KeeperSettings settings;
     private final CallDispatcher calls;
@@ -30,6 +34,7 @@ public final class PolicyObstacles {
     private final LongHashSet needConversions = new LongHashSet();
     private final LongHashSet needLocation = new LongHashSet();
     private final LongHashSet needRedundancy = new LongHashSet();
+    private final LongHashSet needNewExtent = new LongHashSet();
     private final LongHashSet needLowerRule = new LongHashSet();
     private final Set<PolicyObstacle> warned = EnumSet.noneOf(PolicyObstacle.class);
     private @Nullable ManagerProtocol session;
@@ -113,6 +118,37 @@ public final class PolicyObstacles {
         }
     }
 
+    /**
+     * Updates whether an extent's policy asks for a change that no conversion makes.
+     *
+     * @param pool the pool of its chunks, or 0 if that is not known yet.
+     */
+    void reviewFixedProperties(
+            final long id, final @Nullable Extent extent, final ExtentPolicy policy, final int pool) {
+        final String wish = extent == null ? "" : fixedProperty(extent.kind(), policy, pool);
+        if (update(needNewExtent, id, !wish.isEmpty())) {
+            warn(PolicyObstacle.FIXED_PROPERTY, id, "asks for " + wish + ", which only new extents get");
+        }
+    }
+
+    private static String fixedProperty(final ExtentKind kind, final ExtentPolicy policy, final int pool) {
+        final ExtentKind any = policy.capacity() != null ? policy.capacity() : policy.performance();
+        if (any != null && pool != 0 && (any.pool() | kind.pool()) != 0 && Math.max(DEFAULT_POOL, any.pool()) != pool) {
+            return "another pool";
+        }
+        final ExtentKind wanted = Extents.kindIn(policy, kind.tier());
+        if (wanted == null || wanted.dataShards() != kind.dataShards()) {
+            return "";
+        } else if (wanted.segmentBytes() != kind.segmentBytes()) {
+            return "another segment size";
+        }
+        return isThin(kind) && !isThin(wanted) ? "thick provisioning" : "";
+    }
+
+    private static boolean isThin(final ExtentKind kind) {
+        return SpaceClass.provision(kind.spaceClass()) == Provision.THIN;
+    }
+
     /** Updates whether an extent keeps a second replica against its policy, because its pool has a survival rule. */
     void reviewSurvivalRule(final long id, final boolean isHeld) {
         if (update(needLowerRule, id, isHeld)) {
@@ -155,6 +191,7 @@ public final class PolicyObstacles {
                 case NO_CONVERSIONS -> needConversions.size();
                 case UNKNOWN_LOCATION -> needLocation.size();
                 case REDUNDANCY -> needRedundancy.size();
+                case FIXED_PROPERTY -> needNewExtent.size();
                 case SURVIVAL_RULE -> needLowerRule.size() + retries.blockedBy(obstacle);
                 default -> retries.blockedBy(obstacle);
             };

@@ -116,6 +116,7 @@ public final class Tiering implements ConversionListener {
         final ConversionPlan plan = extent == null ? null : planner.plan(extent, policy, pool);
         obstacles.review(id, policy, maySink || (plan != null && !plan.isResize()));
         obstacles.reviewRedundancy(id, extent, policy);
+        obstacles.reviewFixedProperties(id, extent, policy, pool);
         obstacles.reviewSurvivalRule(id, extent != null && planner.isHeldBySurvivalRule(extent, policy, pool));
         if (plan == null) {
             retries.forget(id);
