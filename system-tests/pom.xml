@@ -46,6 +46,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.stowage</groupId>
+      <artifactId>stowage-sim</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Its block store is tried on real servers and clusters. -->
       <groupId>io.stowage</groupId>
       <artifactId>stowage-sqlite</artifactId>
