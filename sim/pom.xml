@@ -63,6 +63,7 @@
             <configuration>
               <skip>false</skip>
               <includes>
+                <include>io/stowage/sim/store/Require*.class</include>
                 <include>io/stowage/sim/store/Store*.class</include>
               </includes>
             </configuration>

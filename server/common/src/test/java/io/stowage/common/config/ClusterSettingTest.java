@@ -76,7 +76,7 @@ class ClusterSettingTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     EXTENT_BYTES             | much | 'much' is not a value of EXTENT_BYTES: it is not a size; write it like 256MiB or 1.5 TiB
                     HEADROOM_NEW_PPM         | x%   | 'x%' is not a value of HEADROOM_NEW_PPM: it is not a share; write it like 85%
-                    REBUILD_HEADROOM_MAX_PPM | much | 'much' is not a value of REBUILD_HEADROOM_MAX_PPM: it is not a share; write it like 85%, or AUTO
+                    REBUILD_HEADROOM_MAX_PPM | much | 'much' is not a value of REBUILD_HEADROOM_MAX_PPM: it is not a share; write it like 85%; AUTO is accepted too
                     COPY_BYTES_PER_SECOND_PER_NODE | 5/h | '5/h' is not a value of COPY_BYTES_PER_SECOND_PER_NODE: it is not a rate; write it like 200MiB/s or 2 Gbit/s; NONE is accepted too
                     MIN_SPREAD               | rack | 'rack' is not a value of MIN_SPREAD; write CHUNK or NODE
                     CHUNK_SESSION_TIMEOUT_MS | soon | 'soon' is not a value of CHUNK_SESSION_TIMEOUT_MS: it is not a time; write it like 15s, 500ms or 5min
