@@ -50,8 +50,7 @@ class RemediesTest {
             HealthCode.STATE_RESTORED,
             HealthCode.RECOVERY_SLOTS_IDLE,
             HealthCode.NODE_POOR,
-            HealthCode.NETWORK_POOR,
-            HealthCode.LICENCE_EXPIRING);
+            HealthCode.NETWORK_POOR);
 
     @TempDir
     private Path scratch;

@@ -98,7 +98,7 @@ final class RemedyState implements AutoCloseable {
             case "spread" -> repeated.add(() -> reportSpread(rest.getFirst()));
             case "daemon" -> sendAsDaemon(rest.getFirst());
             case "repeat" -> repeated.add(() -> send(rest.getFirst()));
-            default -> require(line);
+            default -> require(line.replace("TOMORROW", Long.toString(System.currentTimeMillis() + 24 * HOUR_MS)));
         }
     }
 
