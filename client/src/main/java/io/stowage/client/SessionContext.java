@@ -2,6 +2,7 @@ package io.stowage.client;
 
 import io.aeron.Aeron;
 import io.stowage.client.internal.driver.JvmOptions;
+import io.stowage.client.internal.files.ClientConfiguration;
 import io.stowage.client.internal.session.SessionResources;
 import io.stowage.client.internal.settings.SessionSettings;
 import io.stowage.codecs.Role;
@@ -252,6 +253,23 @@ public final class SessionContext implements AutoCloseable {
     public SessionContext secretsFile(final Path file) {
         settings.secretsFile(file);
         return this;
+    }
+
+    /**
+     * Takes the channel and the credentials from a client directory that {@code stowage init} or
+     * {@code stowage client issue} has written.
+     *
+     * @param directory the directory of this client or its role, such as {@code files/clients/extent-manager}.
+     * @return this context.
+     * @throws StowageException if its files cannot be used; the message names the file and the reason.
+     */
+    public SessionContext clientDirectory(final Path directory) {
+        channel(ClientConfiguration.channel(directory));
+        final TlsFiles files = TlsFiles.in(directory);
+        if (files.certificate() == null) {
+            secretsFile(directory.resolve("secrets"));
+        }
+        return tls(new TlsConnector(files));
     }
 
     /**

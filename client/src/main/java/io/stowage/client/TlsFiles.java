@@ -3,6 +3,7 @@ package io.stowage.client;
 import io.stowage.client.internal.files.Pem;
 import io.stowage.codecs.wire.FileErrors;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -13,11 +14,13 @@ import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,17 +40,43 @@ public record TlsFiles(
     private static final char[] NO_PASSWORD = {};
 
     /**
+     * Names the files in a client directory that {@code stowage init} or {@code stowage client issue} has written.
+     *
+     * @param directory the client directory.
+     * @return its files {@code ca.crt}, {@code client.crt} and {@code client.key}; null for each that it lacks.
+     */
+    public static TlsFiles in(final Path directory) {
+        return new TlsFiles(
+                existing(directory, "ca.crt"), existing(directory, "client.crt"), existing(directory, "client.key"));
+    }
+
+    private static @Nullable Path existing(final Path directory, final String name) {
+        return Files.notExists(directory.resolve(name)) ? null : directory.resolve(name);
+    }
+
+    /**
      * Reads the current contents of the files.
      *
      * @return an SSL context with their keys and trusted CAs.
      * @throws StowageException if a file cannot be used; the message names the file and the reason.
      */
     public SSLContext read() {
+        return read(UnaryOperator.identity());
+    }
+
+    /**
+     * Reads the files, for a protocol that has its own rules for a peer's certificate.
+     *
+     * @param rules receives the verifier of the CAs, and returns the one to use. It is not called without CAs.
+     * @return an SSL context with their keys and that verifier.
+     * @throws StowageException if a file cannot be used; the message names the file and the reason.
+     */
+    public SSLContext read(final UnaryOperator<X509TrustManager> rules) {
         try {
             // The slowest step goes first, so that a new process can initialise TLS on another thread meanwhile.
             final KeyManager[] own = keyManagers();
             final SSLContext context = SSLContext.getInstance(VERSION);
-            context.init(own, ca == null ? null : trustManagers(ca), null);
+            context.init(own, ca == null ? null : new TrustManager[] {rules.apply(trustManager(ca))}, null);
             return context;
         } catch (final GeneralSecurityException | IOException unusable) {
             throw new StowageException("the TLS files cannot be used: " + FileErrors.describe(unusable));
@@ -83,14 +112,14 @@ public record TlsFiles(
         return factory.getKeyManagers();
     }
 
-    private static TrustManager[] trustManagers(final Path file) throws GeneralSecurityException, IOException {
+    private static X509TrustManager trustManager(final Path file) throws GeneralSecurityException, IOException {
         final KeyStore store = emptyStore();
         for (final X509Certificate authority : Pem.certificates(file)) {
             store.setCertificateEntry("ca" + store.size(), authority);
         }
         final TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);
-        return factory.getTrustManagers();
+        return (X509TrustManager) factory.getTrustManagers()[0];
     }
 
     private static KeyStore emptyStore() throws GeneralSecurityException, IOException {

@@ -1,7 +1,9 @@
 package io.stowage.testkit;
 
 import io.stowage.client.SessionContext;
+import io.stowage.client.keeper.DirectCopy;
 import io.stowage.client.keeper.ExtentKeeper;
+import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentServer;
 import io.stowage.client.keeper.SegmentTransport;
 import io.stowage.codecs.Tier;
@@ -101,10 +103,13 @@ public final class TestStowage implements AfterEachCallback, AutoCloseable {
     /**
      * Returns a replacement for your network, which passes each request to the disk's daemon on the {@link #executor}. A
      * disk's daemon is opened by its first request, and again after a restart. All transports share it. A restart
-     * closes the files that it has opened through its directory.
+     * closes the files that it has opened through its directory. The daemons copy from each other.
      */
     public SegmentTransport transport(final Daemon daemon) {
-        return (chunk, request) -> cluster().transport.send(disk(chunk.id()), request, daemon);
+        final SegmentTransport single = (chunk, request) -> cluster().transport.send(disk(chunk.id()), request, daemon);
+        return (chunk, request) -> request.operation() == SegmentRequest.Operation.COPY
+                ? DirectCopy.serve(request, single, own -> single.send(chunk, own))
+                : single.send(chunk, request);
     }
 
     /** Runs an action, such as {@link ExtentKeeper#poll}, 20 times a virtual second until the next power cut. */

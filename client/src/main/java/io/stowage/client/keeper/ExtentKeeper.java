@@ -67,6 +67,9 @@ public final class ExtentKeeper implements AutoCloseable {
         final SessionContext session = context.session;
         interceptor = InProcessServer.of(session) instanceof KeeperInterceptor testKit ? testKit : null;
         context.options.clock = session.nanoClock();
+        // The flow control bounds the memory of the SDK's copies, but not that of the application's.
+        context.options.adaptsCopies = Objects.requireNonNullElse(
+                context.adaptsCopies, context.replicas != null && context.replicas.settings.disks == null);
         // The disks are searched within the time that is allowed for connecting.
         context.options.surveyTimeoutNs = Math.min(context.options.startupWaitNs, session.connectTimeoutNs() / 2);
         final ReplicaLink link =
@@ -588,6 +591,7 @@ public final class ExtentKeeper implements AutoCloseable {
         private final KeeperSettings options = new KeeperSettings();
         private ExtentSettings settings = new ExtentSettings();
         private Safeguards safeguards = Safeguards.MISSING;
+        private @Nullable Boolean adaptsCopies;
 
         /**
          * Creates a context for a keeper that also {@link ExtentKeeper#replicas reads and writes replicas}.
@@ -601,6 +605,9 @@ public final class ExtentKeeper implements AutoCloseable {
             this.table = table;
             this.replicas = Objects.requireNonNull(replicas);
             disks = null;
+            options.hasAsyncTableChanges = true;
+            options.maxPrefetchedExtents = KeeperSettings.DEFAULT_STOCK_EXTENTS;
+            options.maxPrefetchedBytes = KeeperSettings.DEFAULT_STOCK_BYTES;
         }
 
         /**
@@ -653,7 +660,8 @@ public final class ExtentKeeper implements AutoCloseable {
         }
 
         /**
-         * Enables prefetching, which is off by default. The keeper then holds a stock of reserved placements for each
+         * Sets the limits of prefetching. By default, they are 16 extents and 16 GiB with {@link Replicas}, and 0 otherwise.
+         * The keeper holds a stock of reserved placements for each
          * extent kind, attached node and preferred zone in use. {@link ExtentKeeper#allocate} takes from it without a
          * round trip, even while the server is unreachable.
          *
@@ -684,7 +692,7 @@ public final class ExtentKeeper implements AutoCloseable {
          * another change of the same extent is pending. Every write must use {@link ExtentKeeper#tryWrite}, or wait while
          * {@link ExtentKeeper#isCopying} is true.
          *
-         * @param isAsync false by default.
+         * @param isAsync by default, true with {@link Replicas}, and false otherwise.
          * @return this context.
          */
         public Context asyncTableChanges(final boolean isAsync) {
@@ -737,10 +745,11 @@ public final class ExtentKeeper implements AutoCloseable {
 
         /**
          * Sets the maximum number of concurrent {@link Disks#copy} calls, and separately that of {@link TieredDisks#convert} calls. A queued copy holds no slot and does not
-         * block writes. A copy that hangs does not count: after 30 s without a finished step, or 5 min if it has no steps.
+         * block writes. A copy that hangs does not count: after 30 s without a finished step. One without steps gets
+         * four times as long as the slowest copy so far, from 30 s to 5 min.
          *
          * <p>With {@link #adaptiveCopies}, this is the most that the keeper may choose. Set it to bound the memory of
-         * copies that pass through this process: each holds up to four blocks, or whatever it reads without
+         * your own copies that pass through this process: each holds up to four blocks, or whatever it reads without
          * {@link Copy#inBlocks}.
          *
          * @param copies the limit; 16 by default, or 16,384 with adaptive copies.
@@ -761,11 +770,12 @@ public final class ExtentKeeper implements AutoCloseable {
          * raises the number while that raises the throughput. It lowers it when copies slow down or fail. The server's
          * slots and {@link #maxCopies} remain the upper limits. At most 16 conversions run at once.
          *
-         * @param isAdaptive false by default; true is recommended, because 16 copies leave most disks idle.
+         * @param isAdaptive by default, true if {@link Replicas} makes all copies. Your own copies should use it too, because
+         *     16 of them leave most disks idle.
          * @return this context.
          */
         public Context adaptiveCopies(final boolean isAdaptive) {
-            options.adaptsCopies = isAdaptive;
+            adaptsCopies = isAdaptive;
             return this;
         }
 

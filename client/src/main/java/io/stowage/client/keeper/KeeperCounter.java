@@ -26,7 +26,17 @@ public enum KeeperCounter {
     /** Copies that the keeper cancelled, and whose result was not saved. */
     COPIES_CANCELLED,
     /** The bytes of {@link #COPIES_CANCELLED}. */
-    COPIES_CANCELLED_BYTES;
+    COPIES_CANCELLED_BYTES,
+    /** Calls of {@link Replicas#read}. */
+    READS,
+    /** Calls of {@link Replicas#write} and {@link Replicas#discard}. */
+    WRITES,
+    /** Attempts of reads and writes that had to be repeated. */
+    RETRIES,
+    /** Requests that a daemon has not answered in time. */
+    TIMEOUTS,
+    /** The bytes that unfinished reads and writes hold of {@link Replicas.Context#maxQueuedBytes}, as of the last poll. */
+    QUEUED_BYTES;
 
     /** {@return a name for metrics libraries, such as {@code stowage.keeper.stock.hits}} */
     public String metricName() {

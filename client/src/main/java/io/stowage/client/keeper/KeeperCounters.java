@@ -11,7 +11,7 @@ public final class KeeperCounters {
     }
 
     /**
-     * {@return the current value of a counter, which never decreases}
+     * {@return the current value of a counter} Only {@link KeeperCounter#QUEUED_BYTES} can decrease.
      *
      * @param counter the counter to read.
      */

@@ -25,15 +25,15 @@ import java.util.function.Function;
  * call this class and the keeper, but not {@code poll()}. Like the keeper, it is not thread-safe. A call
  * during another thread's poll throws an {@link IllegalStateException}.
  *
- * <p>Requests take effect in the order of the calls. The writes to one extent run one at a time, and a read waits for the
- * earlier writes that overlap it. Everything else runs concurrently.
+ * <p>Requests take effect in the order of the calls. The waiting writes to one extent travel together, and a read waits for
+ * the earlier writes that overlap it. Everything else runs concurrently.
  *
  * <p>A future fails with:
  *
  * <ul>
  *   <li>an {@link IOException} if the request {@link Context#timeoutNs times out}, the {@link Context#maxQueuedBytes queue}
  *       is full, or the extent is lost or deleted;
- *   <li>an {@link IllegalArgumentException} if the range is not within the extent;
+ *   <li>an {@link IllegalArgumentException} if the range is not within the extent, or too long for the transport;
  *   <li>an {@link UnsupportedOperationException} if the extent is erasure-coded;
  *   <li>a {@link StowageException} if the keeper is closed or {@link ExtentKeeper#isStopped stopped}.
  * </ul>
@@ -140,6 +140,7 @@ public final class Replicas {
         /**
          * Sets how long a daemon may take to reply. After that, a read tries another replica, and a write marks this one
          * stale. A request gets a second more for every 2 MiB that it moves or preallocates, and a listing a minute more.
+         * The time that it waits behind earlier requests does not count, up to a quarter of {@link #timeoutNs}.
          *
          * @param timeoutNs the limit in nanoseconds; five seconds by default.
          * @return this context.
@@ -173,8 +174,8 @@ public final class Replicas {
         }
 
         /**
-         * Gives the keeper the application's own disks, for example to copy from daemon to daemon, or to copy and convert
-         * erasure-coded extents. By default, the SDK's disks copy and convert replicas in blocks, through this process.
+         * Gives the keeper the application's own disks, for example to copy and convert erasure-coded extents. Copies
+         * are then {@link ExtentKeeper.Context#adaptiveCopies adaptive} only on request.
          *
          * @param wrapper receives the SDK's disks, and returns those that the keeper is to call. They must
          *     {@link Disks#usesFencing use fencing}, and should pass on whatever they do not change, on the keeper's thread.

@@ -53,7 +53,11 @@ public record SegmentRequest(
         /** Makes whole blocks of an unfinished copy count as damaged, because no replica has them intact. */
         MARK_DAMAGED,
         /** Turns a thick segment into a thin one. */
-        MAKE_THIN
+        MAKE_THIN,
+        /** Like a write, but the data describes several ranges. Sent only to a daemon that has a {@link RangeStorage}. */
+        WRITE_RANGES,
+        /** Fetches a block of a copy from another daemon. Sent only to a daemon that serves a {@link DirectCopy}. */
+        COPY
     }
 
     /**

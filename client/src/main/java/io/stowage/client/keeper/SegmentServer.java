@@ -2,8 +2,10 @@ package io.stowage.client.keeper;
 
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.WrongDiskException;
+import io.stowage.client.internal.files.IdentityCheck;
 import io.stowage.client.keeper.SegmentReply.Status;
 import io.stowage.client.keeper.internal.daemon.CheckedStorage;
+import io.stowage.client.keeper.internal.daemon.Offers;
 import io.stowage.codecs.Tier;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -20,6 +22,7 @@ public final class SegmentServer {
     private static final byte[] NO_DATA = {};
 
     private final Path directory;
+    private final IdentityCheck diskCheck;
     private final ChunkIdentity identity;
     private final int manager;
     private final CheckedStorage storage;
@@ -28,11 +31,12 @@ public final class SegmentServer {
     private SegmentServer(final Path directory, final int manager, final Map<Tier, ? extends SegmentStorage> tiers)
             throws IOException {
         this.directory = directory;
+        diskCheck = new IdentityCheck(directory, this::checkIdentity);
         this.manager = manager;
         storage = new CheckedStorage(tiers);
         identity = readIdentity();
         fence = SegmentFence.open(directory.resolve("fence-" + manager));
-        checkDisk();
+        diskCheck.run();
     }
 
     /**
@@ -69,15 +73,19 @@ public final class SegmentServer {
             throw new IOException("the request is from extent manager " + request.manager()
                     + ", but this server is for extent manager " + manager);
         }
-        checkDisk();
+        if (Offers.isQuestion(request)) {
+            return Offers.answer(
+                    request.operation() == SegmentRequest.Operation.WRITE_RANGES && storage.writesRanges());
+        }
+        diskCheck.run();
         final SegmentReply reply = switch (request.operation()) {
             // A keeper has no epoch while it checks its table, and a table's rebuild has none at all.
             case LIST -> request.token().epoch() == 0 ? storage.serve(request, 0) : inspect(request);
             case READ, VERIFY, FENCE -> inspect(request);
-            case WRITE, DISCARD, MARK_DAMAGED, MAKE_THIN, CREATE, DELETE -> change(request);
+            case WRITE, WRITE_RANGES, DISCARD, MARK_DAMAGED, MAKE_THIN, CREATE, DELETE, COPY -> change(request);
         };
         // The disk may have been unmounted meanwhile.
-        checkDisk();
+        diskCheck.run();
         return reply;
     }
 
@@ -118,7 +126,7 @@ public final class SegmentServer {
         return new SegmentReply(Status.FENCED, epoch, 0, NO_DATA, List.of());
     }
 
-    private void checkDisk() throws IOException {
+    private void checkIdentity() throws IOException {
         final ChunkIdentity found = readIdentity();
         if (found.chunk() != identity.chunk() || !found.clusterId().equals(identity.clusterId())) {
             throw new WrongDiskException(directory + " is on the disk of chunk " + found.chunk() + " of cluster "

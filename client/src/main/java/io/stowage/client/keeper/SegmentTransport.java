@@ -2,7 +2,7 @@ package io.stowage.client.keeper;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Carries the requests of {@link Replicas} to the storage daemons, in the application's own protocol. */
+/** Carries the requests of {@link Replicas} to the storage daemons, over TCP or in the application's own protocol. */
 @FunctionalInterface
 public interface SegmentTransport {
     /**
@@ -17,4 +17,13 @@ public interface SegmentTransport {
      *     the server has thrown an exception. The reply's data then belongs to the SDK.
      */
     CompletableFuture<SegmentReply> send(Chunk chunk, SegmentRequest request);
+
+    /**
+     * Returns the longest read or write that this transport carries. {@link Replicas} refuses a longer one at once.
+     *
+     * @return the number of bytes, at least 2 MiB. By default, there is no limit.
+     */
+    default int maxDataBytes() {
+        return Integer.MAX_VALUE;
+    }
 }

@@ -1,7 +1,14 @@
 package io.stowage.sim.tables;
 
+import io.stowage.client.keeper.SegmentRange;
+import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.client.keeper.internal.daemon.Ranges;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The content of the extents in a {@link ReplicaSimulation}. A write fills whole cells with its <i>stamp</i>, a number
@@ -33,6 +40,17 @@ final class Cells {
             return stamp == 0 ? "zeros" : "garbage";
         }
         return "call " + (int) stamp + " of process " + processOf(stamp);
+    }
+
+    /** Returns what a write of one or several ranges stores. */
+    static List<SegmentRange> rangesOf(final SegmentRequest write) {
+        try {
+            return write.operation() == Operation.WRITE_RANGES
+                    ? Ranges.decode(write.data())
+                    : List.of(new SegmentRange(write.offset(), write.data()));
+        } catch (final IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        }
     }
 
     static byte[] filled(final long stamp, final int cells) {

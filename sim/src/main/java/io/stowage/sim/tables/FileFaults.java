@@ -102,7 +102,7 @@ final class FileFaults {
         try (FileStorage storage = FileStorage.open(directory)) {
             final byte[] oldJournal = Files.readAllBytes(journal);
             final byte[] oldSegment = Files.readAllBytes(segment);
-            storage.write(request(write.generation(), write.offset(), 0, write.data()));
+            storage.writeRanges(request(write.generation(), 0, 0, new byte[0]), Cells.rangesOf(write));
             journalImage = mix(oldJournal, journal, _ -> tear != Tear.PART_OF_THE_JOURNAL || !history.oneIn(8));
             segmentImage = mix(oldSegment, segment, position -> switch (tear) {
                 case PART_OF_THE_JOURNAL -> false;

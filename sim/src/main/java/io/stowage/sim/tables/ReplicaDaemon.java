@@ -5,11 +5,12 @@ import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.RangeStorage;
+import io.stowage.client.keeper.SegmentRange;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.client.keeper.SegmentServer;
-import io.stowage.client.keeper.SegmentStorage;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.codecs.Tier;
 import io.stowage.sim.tables.Disk.Name;
@@ -178,7 +179,7 @@ final class ReplicaDaemon {
         }
     }
 
-    private final class Storage implements SegmentStorage {
+    private final class Storage implements RangeStorage {
         private final Tier tier;
 
         Storage(final Tier tier) {
@@ -228,6 +229,11 @@ final class ReplicaDaemon {
         }
 
         @Override
+        public void writeRanges(final SegmentRequest request, final List<SegmentRange> ranges) throws IOException {
+            store(existing(request), request);
+        }
+
+        @Override
         public void markDamaged(final SegmentRequest request) throws IOException {
             final int first = (int) (request.offset() / BLOCK_BYTES);
             existing(request).damagedBlocks.set(first, first + (int) Math.ceilDiv(request.length(), BLOCK_BYTES));
@@ -252,7 +258,7 @@ final class ReplicaDaemon {
                 tearsUntilMs = 0;
                 throw new IOException("the connection was reset");
             }
-            stored.put((int) request.offset(), request.data());
+            Cells.rangesOf(request).forEach(range -> stored.put((int) range.offset(), range.data()));
             stored.generation = request.generation();
             listener.onStored(request, stored);
             mayFail();

@@ -1,5 +1,6 @@
 package io.stowage.sim.tables;
 
+import io.stowage.client.keeper.DirectCopy;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentRequest.Operation;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 
 /**
  * Carries requests to the daemons and replies back. Any request may be lost, arrive late or twice, or reach a daemon that
@@ -26,6 +28,8 @@ final class ReplicaNetwork {
     private final History history;
     private final Queue<Message> messages =
             new PriorityQueue<>(Comparator.comparingLong(Message::round).thenComparingLong(Message::number));
+    private final IntFunction<ReplicaDaemon> daemons;
+    private final boolean copiesDirectly;
     private final int maxDelayRounds;
 
     /** One in this many messages has each kind of fault; 0 for none. */
@@ -34,8 +38,10 @@ final class ReplicaNetwork {
     private long round;
     private long sent;
 
-    ReplicaNetwork(final History history) {
+    ReplicaNetwork(final History history, final IntFunction<ReplicaDaemon> daemons) {
         this.history = history;
+        this.daemons = daemons;
+        copiesDirectly = history.oneIn(2);
         maxDelayRounds = history.pick(List.of(1, 3, 6));
         faultOdds = history.pick(List.of(1_000, 200, 80, 30));
     }
@@ -81,6 +87,7 @@ final class ReplicaNetwork {
         return request.expectedGeneration() == 0
                 && (request.operation() == Operation.CREATE
                         || request.operation() == Operation.WRITE
+                        || request.operation() == Operation.COPY
                         || request.operation() == Operation.DELETE);
     }
 
@@ -101,6 +108,10 @@ final class ReplicaNetwork {
         if (reply.isDone()) {
             history.count("request served after its end");
         }
+        if (copiesDirectly && request.operation() == Operation.COPY) {
+            copy(daemon, request, reply);
+            return;
+        }
         try {
             final SegmentReply answer = daemon.serve(request);
             history.count("reply " + answer.status());
@@ -112,6 +123,16 @@ final class ReplicaNetwork {
         } catch (final IOException failure) {
             after(0, () -> reply.completeExceptionally(failure));
         }
+    }
+
+    /** The read and the write are messages too, so each of them can be late or repeated. */
+    private void copy(
+            final ReplicaDaemon daemon, final SegmentRequest request, final CompletableFuture<SegmentReply> reply) {
+        history.count("direct copy");
+        final CompletableFuture<?> _ = DirectCopy.serve(
+                        request, (source, read) -> send(daemons.apply(source.id()), read), write -> send(daemon, write))
+                .handle((answer, failure) ->
+                        failure == null ? reply.complete(answer) : reply.completeExceptionally(failure));
     }
 
     /** Either the sender learns that its connection has failed, or it has to time out. */

@@ -2,6 +2,7 @@ package io.stowage.sim.tables;
 
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.sim.tables.Disk.Name;
 import io.stowage.sim.tables.ReplicaDaemon.Stored;
 import io.stowage.sim.tables.ReplicaManager.Life;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks S31: what reads return, what the disks hold when a write is acknowledged, and that replicas agree. */
@@ -129,34 +131,47 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
         return write;
     }
 
-    /** Returns the application's write that a request carries, or null for a block of a copy, a repair or an empty write. */
-    private @Nullable Write carriedBy(final SegmentRequest request) {
-        return request.generation() == 0 || request.generation() == request.expectedGeneration()
-                ? null
-                : writes.get(Cells.stampAt(request.data(), 0));
+    /** Returns the application's writes that a request carries; none for a block of a copy, a repair or an empty write. */
+    private List<Write> carriedBy(final SegmentRequest request) {
+        if (request.generation() == 0 || request.generation() == request.expectedGeneration()) {
+            return List.of();
+        }
+        return Cells.rangesOf(request).stream()
+                .flatMap(range -> IntStream.range(0, range.data().length / Cells.BYTES)
+                        .mapToObj(cell -> writes.get(Cells.stampAt(range.data(), cell))))
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
     }
 
     void onSent(final ReplicaManager sender, final SegmentRequest request) {
-        final Write write = carriedBy(request);
+        final List<Write> carried = carriedBy(request);
         final Extent extent = sender.table.extent(request.extent());
-        if (write == null || extent == null || !extent.currentChunks().contains(request.chunk())) {
+        if (carried.isEmpty() || extent == null || !extent.currentChunks().contains(request.chunk())) {
             return;
         }
-        write.wasSentToTwoRacks |= racks.span(extent.currentChunks());
-        write.replicas = sender.table.knownReplicas(extent);
+        if (carried.size() > 1) {
+            history.count(request.operation() == Operation.WRITE ? "adjacent writes joined" : "separate writes joined");
+        }
+        for (final Write write : carried) {
+            write.wasSentToTwoRacks |= racks.span(extent.currentChunks());
+            write.replicas = sender.table.knownReplicas(extent);
+        }
         if (sender.life == Life.RUNNING) {
-            checkNewGeneration(write, request.generation());
-            checkNoOtherWrite(write, request.generation(), extent);
+            checkNewGeneration(carried, request.generation());
+            checkNoOtherWrite(carried.getFirst(), request.generation(), extent);
         }
     }
 
-    private void checkNewGeneration(final Write write, final long generation) {
-        final Content content = content(write.extent);
-        require(
-                generation == write.generation || generation > content.lastGeneration,
-                () -> Cells.describe(write.stamp) + " has the generation " + generation + ", after a write with "
-                        + content.lastGeneration);
-        write.generation = generation;
+    private void checkNewGeneration(final List<Write> carried, final long generation) {
+        final Content content = content(carried.getFirst().extent);
+        for (final Write write : carried) {
+            require(
+                    generation == write.generation || generation > content.lastGeneration,
+                    () -> Cells.describe(write.stamp) + " has the generation " + generation + ", after a write with "
+                            + content.lastGeneration);
+            write.generation = generation;
+        }
         content.lastGeneration = generation;
     }
 
@@ -173,10 +188,7 @@ final class ReplicaOracle implements ReplicaDaemon.Listener {
 
     @Override
     public void onStored(final SegmentRequest request, final Stored result) {
-        final Write write = carriedBy(request);
-        if (write != null) {
-            write.storedOn.add(request.chunk());
-        }
+        carriedBy(request).forEach(write -> write.storedOn.add(request.chunk()));
         if (result.generation != 0) {
             checkVersion(request.extent(), result);
         }

@@ -67,7 +67,7 @@ final class ReplicaSimulation {
         this.history = history;
         this.cluster = cluster;
         this.directory = directory;
-        network = new ReplicaNetwork(history);
+        network = new ReplicaNetwork(history, this::daemon);
         oracle = new ReplicaOracle(history, daemons, new RackOracle(history, cluster));
         workload = new ReplicaWorkload(history, oracle);
         writeQuorum = history.pick(List.of(0, 0, 0, 1, 2, 3));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the SDK's reads and writes of replicas under faults. {@code DeclaredFaultsTest} shows that the checks can fail. */
 class ReplicaSimulationTest {
-    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 2_000 : 6;
+    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 2_000 : 10;
 
     @Test
     @Tag("sized")
@@ -28,6 +28,7 @@ class ReplicaSimulationTest {
         }
         assertThat(events)
                 .contains("write acknowledged", "read checked", "extent deleted", "extents of 0.7", "drain")
+                .contains("direct copy", "adjacent writes joined", "separate writes joined")
                 .contains("write checked under the survival rule")
                 .contains("request lost", "request late", "request duplicated", "reply lost", "reply late")
                 .contains("request served after its end", "reply FENCED", "reply OTHER_GENERATION")

@@ -23,6 +23,9 @@ final class FaultyNetwork implements SegmentTransport {
     Predicate<SegmentRequest> refuses = _ -> false;
     Predicate<SegmentRequest> holds = _ -> false;
 
+    /** By default, a test sees each read and write of a copy. */
+    boolean copiesDirectly;
+
     FaultyNetwork(final SegmentTransport daemons) {
         this.daemons = daemons;
     }
@@ -33,6 +36,9 @@ final class FaultyNetwork implements SegmentTransport {
 
     @Override
     public CompletableFuture<SegmentReply> send(final Chunk chunk, final SegmentRequest request) {
+        if (request.operation() == Operation.COPY && !copiesDirectly) {
+            return CompletableFuture.failedFuture(new IOException("unknown operation"));
+        }
         sent.add(request);
         if (refuses.test(request)) {
             return CompletableFuture.failedFuture(new IOException("connection refused"));

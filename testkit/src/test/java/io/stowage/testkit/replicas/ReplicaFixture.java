@@ -83,8 +83,8 @@ abstract class ReplicaFixture {
     private void connect() {
         final SessionContext session = stowage.session();
         final Replicas.Context context = settings.apply(new Replicas.Context(network).timeoutNs(TIMEOUT.toNanos()));
-        keeper =
-                ExtentKeeper.asyncConnect(new ExtentKeeper.Context(session, table, context).asyncTableChanges(isAsync));
+        final ExtentKeeper.Context defaults = new ExtentKeeper.Context(session, table, context);
+        keeper = ExtentKeeper.asyncConnect(isAsync ? defaults : defaults.asyncTableChanges(false));
         replicas = keeper.replicas();
         while (!keeper.isReady()) {
             session.idleStrategy().idle(keeper.poll());

@@ -3,6 +3,7 @@ package io.stowage.testkit.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.stowage.client.chunk.ChunkIdentity;
 import io.stowage.client.chunk.WrongDiskException;
 import io.stowage.client.keeper.FencingToken;
@@ -13,6 +14,7 @@ import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.client.keeper.SegmentServer;
 import io.stowage.codecs.Tier;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +60,19 @@ class SegmentServerTest {
         assertThat(serve(Operation.WRITE, TOKEN, 10, 20).status()).isEqualTo(Status.OK);
         assertThat(serve(Operation.WRITE, TOKEN, 10, 20).status()).isEqualTo(Status.OK);
         assertThat(serve(Operation.READ, TOKEN, 10, 0).generation()).isEqualTo(20);
+    }
+
+    @Test
+    void shouldNotParseTheIdentityForEachRequest() throws IOException {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final int reads = 1_000;
+        final long before = threads.getCurrentThreadAllocatedBytes();
+
+        for (int i = 0; i < reads; i++) {
+            serve(Operation.READ, TOKEN, 10, 0);
+        }
+
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / reads).isLessThan(4_096);
     }
 
     @Test

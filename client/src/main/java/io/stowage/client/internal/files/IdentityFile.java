@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("doclint:missing")
 public final class IdentityFile {
     private final Path directory;
+    private final IdentityCheck check;
 
     /** What the client has found or written; null for a new chunk. The daemon's request threads read it. */
     private volatile @Nullable ChunkIdentity stored;
@@ -19,6 +20,7 @@ public final class IdentityFile {
     public IdentityFile(final Path directory, final @Nullable ChunkIdentity found) {
         this.directory = directory;
         stored = found;
+        check = new IdentityCheck(directory, this::parseAndCheck);
     }
 
     public Path directory() {
@@ -43,6 +45,10 @@ public final class IdentityFile {
 
     /** Throws unless the file names the chunk and its cluster. Thread-safe. */
     public void check() throws IOException {
+        check.run();
+    }
+
+    private void parseAndCheck() throws IOException {
         final ChunkIdentity own = stored;
         if (own == null) {
             throw new IOException("the chunk's identity has not been stored in " + directory + " yet");

@@ -139,7 +139,7 @@ final class KeeperParts {
         chunks = new ChunkMap();
         lease = new Lease(settings);
         reports = new ReportRequests();
-        final CounterValues counters = new CounterValues();
+        final CounterValues counters = link == null ? new CounterValues() : link.counters;
         publicCounters = ApiFactory.INSTANCE.counters(counters);
         leaseOwners = new LeaseOwners(chunks, calls, settings.leaseHintListener);
 

@@ -16,6 +16,10 @@ public final class CounterValues {
         add(counter, 1);
     }
 
+    public void set(final KeeperCounter counter, final long value) {
+        values.setRelease(counter.ordinal(), value);
+    }
+
     public void onCopyEnded(final boolean isSaved, final boolean isCancelled, final long bytes) {
         if (isSaved) {
             increment(KeeperCounter.COPIES_FINISHED);

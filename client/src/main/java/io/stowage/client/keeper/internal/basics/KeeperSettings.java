@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("doclint:missing")
 public final class KeeperSettings {
     public static final int DEFAULT_COPIES = 16;
+    public static final int DEFAULT_STOCK_EXTENTS = 16;
+    public static final long DEFAULT_STOCK_BYTES = 16L << 30;
 
     public long compareIntervalNs = TimeUnit.MINUTES.toNanos(10);
     public long policyScanIntervalNs = TimeUnit.MINUTES.toNanos(1);

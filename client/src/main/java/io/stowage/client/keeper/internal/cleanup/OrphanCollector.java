@@ -80,6 +80,8 @@ public final class OrphanCollector {
     /** The waiting orphans whose last deletion failed, each with generation 0. */
     private final Set<DiskSegment> failedDeletions = new HashSet<>();
 
+    private final Set<DiskSegment> unsealed = new HashSet<>();
+
     private IntConsumer suspectListener = ignored -> {};
     private boolean isReported;
 
@@ -102,7 +104,14 @@ public final class OrphanCollector {
         this.calls = calls;
     }
 
+    /** Adds a segment that a copy has created, but has not begun to seal. */
+    public void addUnsealed(final DiskSegment segment, final long nowNs) {
+        add(segment, nowNs);
+        unsealed.add(segment);
+    }
+
     public void add(final DiskSegment segment, final long nowNs) {
+        unsealed.remove(segment);
         if (segment.chunk() != Extents.VACANT.chunk()) {
             waiting.add(segment, nowNs);
         }
@@ -198,13 +207,15 @@ public final class OrphanCollector {
             return;
         }
         final Set<Integer> lost = lostBeforeMove.getOrDefault(segment, Set.of());
-        final Verdict verdict = permits.request(segment.extent(), extent, new Action.Deletion(segment.place(), lost));
+        final Verdict verdict = permits.request(
+                segment.extent(), extent, new Action.Deletion(segment.place(), lost, unsealed.contains(segment)));
         final boolean isRefused = verdict instanceof Verdict.Refusal;
         if (isRefused && !segment.belongsTo(extent)) {
             listings.straysAt(segment).forEach(stray -> listings.setUnexplained(stray, true));
         }
         if (chunk == null || !chunk.isAlive() || isRefused) {
             // If the segment is an orphan after all, the next disk comparison finds it.
+            unsealed.remove(segment);
             lostBeforeMove.remove(segment);
             failedDeletions.remove(segment.withoutGeneration());
             return;
@@ -246,6 +257,7 @@ public final class OrphanCollector {
                 () -> guardedDisks.delete(permit, chunk).thenApply(ignored -> segment),
                 ignored -> {
                     onEnded(segment);
+                    unsealed.remove(segment);
                     listings.onReplaced(segment);
                 },
                 () -> {

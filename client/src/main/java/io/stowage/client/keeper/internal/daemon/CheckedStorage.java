@@ -1,6 +1,7 @@
 package io.stowage.client.keeper.internal.daemon;
 
 import io.stowage.client.keeper.DamagedRangeException;
+import io.stowage.client.keeper.RangeStorage;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentReply.Status;
 import io.stowage.client.keeper.SegmentRequest;
@@ -38,6 +39,10 @@ public final class CheckedStorage {
         Arrays.setAll(locks, ignored -> new ReentrantReadWriteLock());
     }
 
+    public boolean writesRanges() {
+        return tiers.values().stream().allMatch(RangeStorage.class::isInstance);
+    }
+
     /** Serves a request that has passed the fence. {@code epoch} goes into the reply. */
     public SegmentReply serve(final SegmentRequest request, final long epoch) throws IOException {
         return switch (request.operation()) {
@@ -46,7 +51,9 @@ public final class CheckedStorage {
                 final SegmentStorage storage = tiers.get(request.tier());
                 yield new SegmentReply(Status.OK, epoch, 0, NO_DATA, storage == null ? List.of() : storage.list());
             }
-            case READ, VERIFY, WRITE, DISCARD, MARK_DAMAGED, MAKE_THIN, CREATE, DELETE -> access(request, epoch);
+            case READ, VERIFY, WRITE, WRITE_RANGES, DISCARD, MARK_DAMAGED, MAKE_THIN, CREATE, DELETE ->
+                access(request, epoch);
+            case COPY -> throw new IOException("this daemon does not copy from others; pass the request to DirectCopy");
         };
     }
 
@@ -109,6 +116,12 @@ public final class CheckedStorage {
         // A repeated first write must not empty its segment again: a crash could then lose what was acknowledged.
         if (isCreation && (stored == 0 || stored != request.generation())) {
             storage.create(request);
+        } else if (request.operation() == Operation.WRITE_RANGES) {
+            if (!(storage instanceof RangeStorage ranged)) {
+                throw new IOException(
+                        "the storage of chunk " + request.chunk() + " cannot write several ranges at once");
+            }
+            ranged.writeRanges(request, Ranges.decode(request.data()));
         } else if (request.operation() == Operation.DISCARD) {
             storage.discard(request);
         } else if (request.operation() == Operation.MARK_DAMAGED) {

@@ -7,8 +7,17 @@ import java.util.Set;
 /** What the keeper wants to do to one extent. Chunks are named by id, and moments as in {@link Evidence}. */
 @SuppressWarnings("doclint:missing")
 public sealed interface Action {
-    /** Deletes a segment. If it is the source of a move, {@code lostBeforeMove} were already lost when that ended. */
-    record Deletion(Place place, Set<Integer> lostBeforeMove) implements Action {}
+    /**
+     * Deletes a segment.
+     *
+     * @param lostBeforeMove if it is the source of a move, the chunks that were already lost when that ended.
+     * @param isUnsealed whether this keeper has created it for a copy, and has never sent it a generation.
+     */
+    record Deletion(Place place, Set<Integer> lostBeforeMove, boolean isUnsealed) implements Action {
+        public Deletion(final Place place, final Set<Integer> lostBeforeMove) {
+            this(place, lostBeforeMove, false);
+        }
+    }
 
     /**
      * Starts a copy, which may empty its destinations before it reads anything.

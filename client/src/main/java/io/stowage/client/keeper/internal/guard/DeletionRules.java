@@ -9,7 +9,7 @@ import io.stowage.client.keeper.internal.guard.Verdict.Wait;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A segment is deleted only if its extent was deleted, or if listings show the whole extent elsewhere. */
+/** A segment is deleted only if its extent was deleted, if its copy has failed, or if listings show the whole extent elsewhere. */
 @SuppressWarnings("doclint:missing")
 public final class DeletionRules {
     private DeletionRules() {}
@@ -34,8 +34,11 @@ public final class DeletionRules {
                 return new Refusal(reason);
             }
         }
-        final Wait forReplacement =
-                evidence.entry().presence() == Presence.PRESENT ? awaitReplacement(evidence, deletion, doomed) : null;
+        // The remains of a copy can never serve or be salvaged, however degraded the extent is.
+        final boolean isUseless = deletion.isUnsealed() && doomed.stream().noneMatch(Stray::hasData);
+        final Wait forReplacement = evidence.entry().presence() == Presence.PRESENT && !isUseless
+                ? awaitReplacement(evidence, deletion, doomed)
+                : null;
         if (forReplacement != null) {
             return forReplacement;
         }

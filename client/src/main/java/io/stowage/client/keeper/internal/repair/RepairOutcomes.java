@@ -83,9 +83,12 @@ public final class RepairOutcomes {
             final long reviewAtNs,
             final long nowNs) {
         final boolean hasCopied = job.state() != JobState.RESERVED;
+        final boolean isUnsealed = hasCopied && job.attempt().progress().isUnsealed();
         release(protocol, job);
         end(job, outcome, reason, reviewAtNs, nowNs);
-        if (hasCopied) {
+        if (isUnsealed) {
+            orphans.addUnsealed(segment(job, job.reposition().destination()), nowNs);
+        } else if (hasCopied) {
             orphans.add(segment(job, job.reposition().destination()), nowNs);
         }
     }

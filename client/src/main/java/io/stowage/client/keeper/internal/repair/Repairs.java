@@ -215,7 +215,7 @@ public final class Repairs {
     public int poll(final ManagerProtocol protocol, final long timeNs) {
         nowNs = timeNs;
         copier.onPoll(nowNs);
-        running.releaseStalled(protocol);
+        running.releaseStalled(protocol, nowNs);
         return beginReserved(protocol)
                 + handleRefusals(protocol)
                 + reviewDue(protocol)

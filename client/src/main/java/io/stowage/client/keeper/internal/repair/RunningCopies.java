@@ -32,8 +32,13 @@ public final class RunningCopies {
     /** How long an overwrite without redundancy is reported, so that a short one is seen. */
     private static final long UNPROTECTED_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** A copy stalls after many seconds, so each poll checks only a few, in turn. */
-    private static final int CHECKS_PER_POLL = 64;
+    /** A copy stalls after many seconds, so only a few are checked in each interval, in turn. */
+    private static final int CHECKS_PER_INTERVAL = 64;
+
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private static final long MIN_HANG_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final int HANG_FACTOR = 4;
 
     /** How an attempt has ended. One that is given up does not blame its chunks. */
     enum Outcome {
@@ -73,6 +78,10 @@ public final class RunningCopies {
 
     private final CopyPace pace;
     private @Nullable Long rebuiltAtNs;
+    private @Nullable Long checkedAtNs;
+
+    /** The longest that a successful copy has taken; negative before the first. */
+    private long longestNs = -1;
 
     public RunningCopies(final CopyPace pace) {
         this.pace = pace;
@@ -110,8 +119,18 @@ public final class RunningCopies {
      * Keeps copies that hang from delaying other extents: they do not count towards the limit, and cancelled ones
      * also lose their space and slots. Their own extents stay blocked, because the calls may still write.
      */
-    void releaseStalled(final ManagerProtocol protocol) {
-        for (int i = Math.min(byExtent.size(), CHECKS_PER_POLL); i > 0; i--) {
+    void releaseStalled(final ManagerProtocol protocol, final long nowNs) {
+        if (!byExtent.isEmpty() && (checkedAtNs == null || nowNs - checkedAtNs >= CHECK_INTERVAL_NS)) {
+            checkedAtNs = nowNs;
+            checkNext(protocol);
+        }
+        final long limit = (long) pace.limit() + stalled.size();
+        protocol.repositions().maxRunning((int) Math.min(limit, Integer.MAX_VALUE));
+        protocol.adaptsMaxRunning(!pace.isAtMaximum());
+    }
+
+    private void checkNext(final ManagerProtocol protocol) {
+        for (int i = Math.min(byExtent.size(), CHECKS_PER_INTERVAL); i > 0; i--) {
             final Running each =
                     Objects.requireNonNull(byExtent.pollFirstEntry()).getValue();
             byExtent.put(each.job.extent(), each);
@@ -121,20 +140,26 @@ public final class RunningCopies {
                 job.onAbandoned();
                 protocol.endReposition(job.reposition(), false);
             }
-            if (job.state() != JobState.ABANDONED && each.progress().isStalled()) {
+            if (job.state() != JobState.ABANDONED && seemsToHang(each.progress())) {
                 stalled.add(job.extent());
             } else {
                 stalled.remove(job.extent());
             }
         }
-        final long limit = (long) pace.limit() + stalled.size();
-        protocol.repositions().maxRunning((int) Math.min(limit, Integer.MAX_VALUE));
-        protocol.adaptsMaxRunning(!pace.isAtMaximum());
+    }
+
+    /** A copy without steps shows no progress, but it can be compared with those that have finished. */
+    private boolean seemsToHang(final CopyProgress progress) {
+        return progress.isStalled()
+                || (longestNs >= 0 && progress.idleNs() >= Math.max(MIN_HANG_NS, HANG_FACTOR * longestNs));
     }
 
     void remove(final long extent, final Outcome outcome, final long nowNs) {
         final Running ended = Objects.requireNonNull(byExtent.remove(extent));
         stalled.remove(extent);
+        if (outcome == Outcome.SAVED) {
+            longestNs = Math.max(longestNs, nowNs - ended.start.atNs());
+        }
         if (ended.isRebuild) {
             rebuiltAtNs = nowNs;
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The unfinished requests of one extent, in the order of the calls. Each starts when no earlier one conflicts with it. */
@@ -44,6 +45,37 @@ final class Lane {
                 .findFirst()
                 .map(request -> request.future)
                 .orElse(null);
+    }
+
+    boolean isStuck() {
+        for (final Request<?> request : requests) {
+            if (request.isWrite()) {
+                return request.isStuck();
+            }
+        }
+        return false;
+    }
+
+    boolean hasWriteBehind(final Request<?> first) {
+        return requests.size() > 1
+                && requests.stream().anyMatch(request -> request.isWrite() && !request.equals(first));
+    }
+
+    /** Offers the writes behind the running one in their order, until one is declined or must wait for a read. */
+    void offerWritesBehind(final Request<?> first, final Predicate<ReplicaWrite> takes) {
+        final List<Request<?>> reads = new ArrayList<>();
+        for (final Request<?> request : requests) {
+            if (request.hasEnded() || request.equals(first)) {
+                continue;
+            }
+            if (!request.isWrite()) {
+                reads.add(request);
+            } else if (!(request instanceof ReplicaWrite write
+                    && reads.stream().noneMatch(write::mustWaitFor)
+                    && takes.test(write))) {
+                return;
+            }
+        }
     }
 
     boolean hasUnansweredWrite() {
@@ -100,10 +132,12 @@ final class Lane {
         // By index, because the transport may add a request.
         for (int i = 0; i < requests.size(); i++) {
             final Request<?> request = requests.get(i);
+            final boolean wasQueued = request.isQueued();
             if (hasAnyEnded) {
                 startIfFree(i);
             }
-            work += request.poll(this);
+            // A write waits for the next poll, so that those which the completions cause can travel with it.
+            work += wasQueued && !request.isQueued() && request.isWrite() ? 1 : request.poll(this);
             collect(request, completions);
             if (request.hasEnded()) {
                 hasAnyEnded = true;

@@ -55,7 +55,7 @@ public final class ReadOrder {
         if (!chunks.isAlive(chunk)) {
             return 3;
         }
-        if (calls.hasFailedRecently(chunk)) {
+        if (calls.flow.hasFailedRecently(chunk)) {
             return 2;
         }
         return attachedNode != 0 && chunks.isOn(chunk, attachedNode) ? 0 : 1;

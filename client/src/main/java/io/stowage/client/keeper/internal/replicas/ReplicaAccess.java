@@ -4,6 +4,7 @@ import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentWrite;
 import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.KeeperCounter;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.client.keeper.internal.basics.Extents;
@@ -12,6 +13,8 @@ import io.stowage.client.keeper.internal.cluster.ChunkMap;
 import io.stowage.client.keeper.internal.cluster.Lease;
 import io.stowage.client.keeper.internal.listing.Listings;
 import io.stowage.client.keeper.internal.repair.AwaitedRebuilds;
+import io.stowage.client.keeper.internal.replicas.CallFlow.Sender;
+import io.stowage.client.keeper.internal.replicas.CopyWindows.Route;
 import io.stowage.client.keeper.internal.safety.EvidenceCollector;
 import io.stowage.client.keeper.internal.table.TableAccess;
 import io.stowage.client.keeper.internal.trust.Fencing;
@@ -24,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +52,7 @@ public final class ReplicaAccess {
     final ReadLease readLease;
     final DamageLog damage;
     final Quorums quorums;
+    final StuckWrites stuckWrites;
 
     /** The extents whose {@link Recovery} has ended. A lane, and so its recovery, exists only while it has requests. */
     final LongHashSet openExtents = new LongHashSet();
@@ -96,6 +101,7 @@ public final class ReplicaAccess {
         this.damage = damage;
         this.marks = marks;
         readLease = new ReadLease(link.calls, chunks, lease, fencing, listings);
+        stuckWrites = new StuckWrites(link.settings);
         quorums = new Quorums(link, chunks, rebuilds, errors);
     }
 
@@ -107,6 +113,14 @@ public final class ReplicaAccess {
 
     long timeoutNs() {
         return link.settings.timeoutNs;
+    }
+
+    long replyTimeoutNs() {
+        return link.settings.replyTimeoutNs;
+    }
+
+    void count(final KeeperCounter counter) {
+        link.counters.increment(counter);
     }
 
     int quorumOf(final Extent extent) {
@@ -131,7 +145,11 @@ public final class ReplicaAccess {
 
     @Nullable
     ExtentWrite tryWrite(final Request<?> request) {
-        return writes.tryWrite(request.id, request.offset, request.length);
+        final ExtentWrite write = writes.tryWrite(request.id, request.offset, request.length);
+        if (write == null && writes.isCopying(request.id)) {
+            link.calls.copies.hurry(request.id);
+        }
+        return write;
     }
 
     List<Integer> readOrder(final @Nullable Extent extent) {
@@ -223,7 +241,7 @@ public final class ReplicaAccess {
     /** Returns the current replicas, without those that would hold up a repair and the writes behind it. */
     List<Integer> responsiveReplicas(final Extent extent) {
         return extent.currentChunks().stream()
-                .filter(chunk -> !link.calls.hasFailedRecently(chunk))
+                .filter(chunk -> !link.calls.flow.hasFailedRecently(chunk))
                 .toList();
     }
 
@@ -305,15 +323,15 @@ public final class ReplicaAccess {
     }
 
     boolean isResponsive(final int chunk) {
-        return chunks.isAlive(chunk) && !link.calls.hasFailedRecently(chunk);
+        return chunks.isAlive(chunk) && !link.calls.flow.hasFailedRecently(chunk);
     }
 
     boolean isBusy(final int chunk) {
-        return link.calls.hasPendingCall(chunk);
+        return link.calls.flow.hasPendingCall(chunk);
     }
 
     Answer read(final int chunk, final Extent extent, final long offset, final int length) {
-        return inspect(Operation.READ, chunk, extent, offset, length);
+        return ask(chunk, disk -> inspect(Sender.USER, Operation.READ, disk, extent, offset, length));
     }
 
     /** Asks each current replica for its generation. */
@@ -324,29 +342,68 @@ public final class ReplicaAccess {
     }
 
     Answer verify(final int chunk, final Extent extent, final long offset, final int length) {
-        return inspect(Operation.VERIFY, chunk, extent, offset, length);
-    }
-
-    private Answer inspect(
-            final Operation operation, final int chunk, final Extent extent, final long offset, final int length) {
-        final FencingToken token = new FencingToken(fencing.epoch(), 0);
         return ask(
                 chunk,
-                disk -> link.calls.read(
-                        operation,
-                        disk,
-                        extent.kind().tier(),
+                disk -> link.calls.copies.run(
                         extent.id(),
-                        token,
-                        extent.generation(),
-                        offset,
-                        length));
+                        disk,
+                        List.of(),
+                        length,
+                        Route.DIRECT,
+                        () -> inspect(Sender.KEEPER, Operation.VERIFY, disk, extent, offset, length)));
+    }
+
+    private CompletableFuture<SegmentReply> inspect(
+            final Sender sender,
+            final Operation operation,
+            final Chunk disk,
+            final Extent extent,
+            final long offset,
+            final int length) {
+        final FencingToken token = new FencingToken(fencing.epoch(), 0);
+        return link.calls.read(
+                sender, operation, disk, extent.kind().tier(), extent.id(), token, extent.generation(), offset, length);
     }
 
     Answer write(final int chunk, final Extent extent, final FencingToken token, final SegmentChange change) {
         final Operation update = change.blankBytes() == 0 ? Operation.WRITE : Operation.DISCARD;
-        final Operation operation = change.base() == 0 ? Operation.CREATE : update;
-        return ask(chunk, disk -> link.calls.change(operation, disk, extent.kind(), extent.id(), token, change));
+        final Operation plain = change.base() == 0 ? Operation.CREATE : update;
+        final Operation operation = change.hasRanges() ? Operation.WRITE_RANGES : plain;
+        return ask(
+                chunk,
+                disk -> link.calls.change(Sender.USER, operation, disk, extent.kind(), extent.id(), token, change));
+    }
+
+    /** Returns whether all current replicas can take several ranges in one request. */
+    boolean writesRanges(final Extent extent) {
+        boolean canAll = true;
+        for (final int id : extent.currentChunks()) {
+            final Chunk chunk = chunks.get(id);
+            canAll &= chunk != null && link.calls.offers.has(chunk, Operation.WRITE_RANGES);
+        }
+        return canAll;
+    }
+
+    void onRangesFailed(final int chunk) {
+        link.calls.offers.onFailed(chunk, Operation.WRITE_RANGES);
+    }
+
+    /** Returns whether too few replicas remain without those whose last write has failed. */
+    boolean isStuck(final Extent extent, final List<Integer> current) {
+        return lacksQuorumWithout(link.calls.flow::failsChanges, extent, current);
+    }
+
+    /** Returns whether a new write would have to wait in the flow control for its quorum. */
+    boolean isBacklogged(final Extent extent, final List<Integer> current) {
+        return lacksQuorumWithout(link.calls.flow::hasWaitingChanges, extent, current);
+    }
+
+    private boolean lacksQuorumWithout(final IntPredicate isLeftOut, final Extent extent, final List<Integer> current) {
+        int left = 0;
+        for (final int chunk : current) {
+            left += isLeftOut.test(chunk) ? 0 : 1;
+        }
+        return left < quorumOf(extent);
     }
 
     Answer fence(final int chunk) {

@@ -37,8 +37,9 @@ final class ReplicaDisks implements TieredDisks {
         }
         final Chunk source = copy.sources().getFirst();
         final List<Chunk> destinations = List.of(copy.destination());
+        final int blockBytes = blockBytes(extent.kind());
         return copy.inBlocks(
-                blockBytes(extent.kind()), link.newCopier(extent, source, extent.kind(), destinations, copy.token()));
+                blockBytes, link.newCopier(extent, source, extent.kind(), destinations, blockBytes, copy.token()));
     }
 
     @Override
@@ -52,9 +53,10 @@ final class ReplicaDisks implements TieredDisks {
             return refuseShards(extent);
         }
         final Chunk source = conversion.sources().getFirst();
+        final int blockBytes = blockBytes(target);
         return conversion.inBlocks(
-                blockBytes(target),
-                link.newCopier(extent, source, target, conversion.destinations(), conversion.token()));
+                blockBytes,
+                link.newCopier(extent, source, target, conversion.destinations(), blockBytes, conversion.token()));
     }
 
     /** The server stops counting a segment that has become thin, so its daemon must begin to report its space. */

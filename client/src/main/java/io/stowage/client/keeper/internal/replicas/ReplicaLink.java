@@ -7,6 +7,7 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.TieredDisks;
+import io.stowage.client.keeper.internal.basics.CounterValues;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** What the keeper's disks share with its reads and writes. It exists before the keeper, which needs the disks. */
 @SuppressWarnings("doclint:missing")
 public final class ReplicaLink {
+    public final CounterValues counters = new CounterValues();
+
     final ReplicaSettings settings;
     final DaemonCalls calls;
     final Generations generations = new Generations();
@@ -23,7 +26,7 @@ public final class ReplicaLink {
 
     public ReplicaLink(final ReplicaSettings settings, final int manager) {
         this.settings = settings;
-        calls = new DaemonCalls(settings, manager);
+        calls = new DaemonCalls(settings, manager, counters);
     }
 
     /** {@return how many replicas a write needs, or 0 for half of them} */
@@ -33,7 +36,8 @@ public final class ReplicaLink {
 
     /** Creates the disks that the keeper is to call. */
     public TieredDisks newDisks() {
-        return settings.disks.apply(new ReplicaDisks(this));
+        final TieredDisks own = new ReplicaDisks(this);
+        return settings.disks == null ? own : settings.disks.apply(own);
     }
 
     /** Notes a generation that all new ones must exceed. */
@@ -50,8 +54,10 @@ public final class ReplicaLink {
             final Chunk source,
             final ExtentKind target,
             final List<Chunk> destinations,
+            final int blockBytes,
             final FencingToken token) {
-        return new ReplicaCopier(Objects.requireNonNull(access), calls, extent, source, target, destinations, token);
+        return new ReplicaCopier(
+                Objects.requireNonNull(access), calls, extent, source, target, destinations, blockBytes, token);
     }
 
     /** Returns 0 while there is no epoch. */

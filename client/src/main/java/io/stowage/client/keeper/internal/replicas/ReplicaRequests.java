@@ -2,6 +2,7 @@ package io.stowage.client.keeper.internal.replicas;
 
 import io.stowage.client.StowageException;
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.KeeperCounter;
 import io.stowage.client.keeper.ShardWrite;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,11 +37,13 @@ public final class ReplicaRequests {
     }
 
     public CompletableFuture<byte[]> read(final long id, final long offset, final int length) {
+        access.count(KeeperCounter.READS);
         return submit(new ReplicaRead(access, id, offset, length));
     }
 
     @SuppressWarnings("NullAway") // A future of Void completes with null.
     public CompletableFuture<Void> write(final long id, final long offset, final byte[] data) {
+        access.count(KeeperCounter.WRITES);
         // A request that has timed out may still be read from its array, long after the caller has reused its own.
         return submit(new ReplicaWrite(access, id, offset, data.clone()));
     }
@@ -50,6 +53,7 @@ public final class ReplicaRequests {
         if (offset < 0 || length < 0 || offset + length < 0) {
             throw new IllegalArgumentException("cannot discard " + length + " bytes at offset " + offset);
         }
+        access.count(KeeperCounter.WRITES);
         final long end = offset + length;
         final List<CompletableFuture<Void>> pieces = new ArrayList<>();
         long at = offset;
@@ -80,7 +84,7 @@ public final class ReplicaRequests {
         }
         // A write of the application does the same. If this one fails, the next check asks again.
         if (!hasWrite(extent.id())) {
-            final CompletableFuture<?> _ = write(extent.id(), 0, DaemonCalls.NO_DATA);
+            final CompletableFuture<?> _ = writeNothing(extent.id());
         }
         return true;
     }
@@ -89,7 +93,12 @@ public final class ReplicaRequests {
     private CompletableFuture<?> createSegments(final long id) {
         final Lane lane = lanesByExtent.get(id);
         final CompletableFuture<?> running = lane == null ? null : lane.firstWrite();
-        return running == null ? write(id, 0, DaemonCalls.NO_DATA) : running;
+        return running == null ? writeNothing(id) : running;
+    }
+
+    @SuppressWarnings("NullAway") // A future of Void completes with null.
+    private CompletableFuture<?> writeNothing(final long id) {
+        return submit(new ReplicaWrite(access, id, 0, DaemonCalls.NO_DATA));
     }
 
     private boolean hasWrite(final long id) {
@@ -138,7 +147,15 @@ public final class ReplicaRequests {
         if (stopCause != null) {
             return CompletableFuture.failedFuture(stopCause);
         }
+        final int maxBytes = link.settings.transport.maxDataBytes();
+        if (request.bytes() > maxBytes) {
+            return CompletableFuture.failedFuture(new IllegalArgumentException(request.message(
+                    "the transport carries at most " + maxBytes + " bytes at once; divide the " + request.bytes())));
+        }
         Lane lane = lanesByExtent.get(request.id);
+        if (lane != null && request.isWrite() && access.stuckWrites.isFull() && lane.isStuck()) {
+            return CompletableFuture.failedFuture(request.failure(StuckWrites.FULL));
+        }
         final long cost = Lane.costOf(request);
         if (!hasSpace(lane, cost)) {
             return CompletableFuture.failedFuture(request.failure("it needs " + cost + " bytes of a queue of "
@@ -176,13 +193,16 @@ public final class ReplicaRequests {
             scrub.poll();
             access.damage.expire(access.runningNs());
         }
+        link.counters.set(KeeperCounter.QUEUED_BYTES, queuedBytes);
         return work + runCompletions();
     }
 
     private int pollLanes() {
         int work = 0;
+        access.stuckWrites.beginCount();
         for (int i = 0; i < lanes.size(); i++) {
             work += lanes.get(i).poll(completions);
+            access.stuckWrites.count(lanes.get(i));
         }
         lanes.removeIf(lane -> lane.isEmpty() && lanesByExtent.remove(lane.id) != null);
         queuedBytes = 0;

@@ -5,6 +5,7 @@ import io.stowage.client.keeper.SegmentTransport;
 import io.stowage.client.keeper.TieredDisks;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The values of a {@code Replicas.Context}, which documents and checks them. */
 @SuppressWarnings("doclint:missing")
@@ -17,7 +18,8 @@ public final class ReplicaSettings {
     public long replyTimeoutNs = TimeUnit.SECONDS.toNanos(5);
     public long timeoutNs = TimeUnit.MINUTES.toNanos(1);
     public long maxQueuedBytes = 256 << 20;
-    public Function<TieredDisks, TieredDisks> disks = Function.identity();
+    /** Null if the SDK makes all copies. */
+    public @Nullable Function<TieredDisks, TieredDisks> disks;
 
     public ReplicaSettings(final SegmentTransport transport) {
         this.transport = transport;

@@ -4,6 +4,7 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentWrite;
 import io.stowage.client.keeper.internal.calls.CallDispatcher;
 import io.stowage.client.keeper.internal.replicas.Answer.Outcome;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +41,10 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     }
 
     /** Empty for a discard. */
-    private final byte[] data;
+    final byte[] data;
+
+    /** Whether it has been sent in the {@link WriteBatch} of an earlier write, with which it ends. */
+    boolean isCarried;
 
     /** Where the range of the application's call ends. A long discard is several requests, and none may begin if it is wrong. */
     private final long callEnd;
@@ -51,7 +55,15 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     /** What has been sent to the replicas; null before that. */
     private @Nullable SegmentChange change;
 
+    /** The later writes that the change includes; null if there are none. */
+    private @Nullable WriteBatch batch;
+
     private @Nullable ExtentWrite open;
+    private boolean isStuck;
+    private long sentAtNs;
+
+    /** When a quorum had created the segment in this attempt; null before that. */
+    private @Nullable Long createdAtNs;
 
     /** The entry to whose current replicas the pending requests went. */
     private @Nullable Extent asked;
@@ -99,7 +111,12 @@ final class ReplicaWrite extends Request<@Nullable Void> {
 
     @Override
     boolean mustFinish() {
-        return change != null;
+        return change != null || isCarried;
+    }
+
+    @Override
+    boolean isStuck() {
+        return isStuck;
     }
 
     @Override
@@ -107,7 +124,11 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         if (open != null) {
             open.close();
         }
+        if (batch != null) {
+            batch.close();
+        }
         open = null;
+        createdAtNs = null;
         recorded = null;
         state = State.WAITING;
     }
@@ -115,6 +136,14 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     @Override
     void onEnded() {
         quorum.onEnded();
+        dissolveBatch();
+    }
+
+    private void dissolveBatch() {
+        if (batch != null) {
+            batch.dissolve();
+        }
+        batch = null;
     }
 
     @Override
@@ -124,7 +153,9 @@ final class ReplicaWrite extends Request<@Nullable Void> {
             case PROBING ->
                 areAnswered() && onAnswers(lane, asked().generation(), asked().generation(), State.EXCLUDING);
             case EXCLUDING -> areMarksAnswered() && (areMarked() ? send(lane) : retryMarks());
-            case SENDING -> areAnswered() && onAnswers(lane, change().base(), change().generation(), State.MARKING);
+            case SENDING ->
+                (areAnswered() || givesUpSlowCreations(lane))
+                        && onAnswers(lane, change().base(), change().generation(), State.MARKING);
             case MARKING -> areMarksAnswered() && (areMarked() ? record() : retryMarks());
             case RECORDING -> Objects.requireNonNull(recorded).isDone() && onRecorded(recorded);
         };
@@ -148,12 +179,17 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         if (change != null && extent.generation() != change.base() && extent.generation() != change.generation()) {
             // A salvage or an earlier keeper's write has replaced what this one builds on.
             change = null;
+            dissolveBatch();
             return true;
         }
         if (extent.generation() == 0 && change == null && access.isUnexplained(id, extent)) {
             return fail(failure("it is unknown: the disks have data of it, but the table has none"));
         }
         final List<Integer> current = extent.currentChunks();
+        isStuck = access.isStuck(extent, current);
+        if (change == null && isStuck && access.stuckWrites.isFull()) {
+            return fail(failure(StuckWrites.FULL));
+        }
         final boolean hasQuorum = current.size() >= access.quorumOf(extent);
         // The server may be wrong about the chunks, so each write tries once. Further attempts would prevent a salvage.
         if ((asked != null || !hasQuorum) && access.isLost(extent)) {
@@ -172,8 +208,13 @@ final class ReplicaWrite extends Request<@Nullable Void> {
         if (change == null && !access.thickSpace.admits(extent, data.length)) {
             return waitFor(ThickSpace.AWAITED);
         }
+        // Until it is sent, a write can still be given up, and later ones can join it.
+        if (change == null && access.isBacklogged(extent, current)) {
+            return waitFor("its disks are busy with earlier writes");
+        }
         open = access.tryWrite(this);
-        if (open == null) {
+        if (open == null || (batch != null && !batch.reopen())) {
+            release();
             return waitFor(ReplicaAccess.HELD);
         }
         if (change == null) {
@@ -197,16 +238,52 @@ final class ReplicaWrite extends Request<@Nullable Void> {
             return retry("its replicas have changed");
         }
         if (change == null) {
-            change = new SegmentChange(
-                    extent.generation(), access.nextGeneration(extent), offset, data, length - data.length);
+            batch = gather(lane, extent);
+            final long generation = access.nextGeneration(extent);
+            change = batch == null
+                    ? new SegmentChange(extent.generation(), generation, offset, data, length - data.length)
+                    : batch.change(extent.generation(), generation);
             lane.onSent(change.generation());
         }
         final ExtentWrite write = Objects.requireNonNull(open);
         asked = extent;
+        sentAtNs = access.runningNs();
         answers = extent.currentChunks().stream()
                 .map(chunk -> access.write(chunk, extent, write.token(), change()))
                 .toList();
         return enter(State.SENDING, "a replica has not replied");
+    }
+
+    /** A first write travels alone, because it creates the segments. */
+    private @Nullable WriteBatch gather(final Lane lane, final Extent extent) {
+        if (data.length == 0 || extent.generation() == 0 || !lane.hasWriteBehind(this)) {
+            return null;
+        }
+        final WriteBatch gathered = new WriteBatch(access, this);
+        lane.offerWritesBehind(this, write -> gathered.tryAdd(write, extent));
+        return gathered.hasRiders() ? gathered : null;
+    }
+
+    /**
+     * A creation may take minutes, to allocate its space. But while the application waits, a disk may take only one
+     * reply timeout longer than the quorum, or twice as long if that is more.
+     */
+    private boolean givesUpSlowCreations(final Lane lane) {
+        if (change().base() != 0 || (length == 0 && !lane.hasWriteBehind(this))) {
+            return false;
+        }
+        final long nowNs = access.runningNs();
+        if (createdAtNs == null) {
+            final long created = answers.stream()
+                    .filter(answer -> answer.isDone() && answer.outcome(0, change().generation()) == Outcome.MATCH)
+                    .count();
+            createdAtNs = created >= access.quorumOf(asked()) ? nowNs : null;
+        } else if (nowNs - createdAtNs >= Math.max(access.replyTimeoutNs(), createdAtNs - sentAtNs)) {
+            final IOException late = new IOException("it has not created the segment, long after the other disks");
+            answers.forEach(answer -> answer.future().completeExceptionally(late));
+            return true;
+        }
+        return false;
     }
 
     /** Judges the answers to a probe or write, and marks the replicas stale that cannot follow it. */
@@ -221,7 +298,12 @@ final class ReplicaWrite extends Request<@Nullable Void> {
                     access.onFenced(answer);
                     return retry(answer.describe());
                 }
-                case BEHIND, DAMAGED, UNVERIFIED, FAILED -> {}
+                case FAILED -> {
+                    if (change != null && change.hasRanges()) {
+                        access.onRangesFailed(answer.chunk());
+                    }
+                }
+                case BEHIND, DAMAGED, UNVERIFIED -> {}
             }
         }
         final boolean hasQuorum = matches >= access.quorumOf(asked());
@@ -263,7 +345,13 @@ final class ReplicaWrite extends Request<@Nullable Void> {
     }
 
     private boolean onRecorded(final CompletableFuture<Void> result) {
-        return result.isCompletedExceptionally() ? retry(tableFailure(result)) : succeed(null);
+        if (result.isCompletedExceptionally()) {
+            return retry(tableFailure(result));
+        }
+        if (batch != null) {
+            batch.succeed();
+        }
+        return succeed(null);
     }
 
     private boolean enter(final State next, final String obstacle) {

@@ -1,6 +1,7 @@
 package io.stowage.client.keeper.internal.replicas;
 
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.KeeperCounter;
 import io.stowage.client.keeper.internal.calls.TableUnavailableException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +62,11 @@ abstract class Request<T extends @Nullable Object> {
 
     /** Releases what the request holds. It may be called in any state. */
     abstract void release();
+
+    /** Returns whether this is a write whose last attempt began with too few working disks. */
+    boolean isStuck() {
+        return false;
+    }
 
     /** Returns where the range of the application's call ends. */
     long callEnd() {
@@ -131,6 +137,7 @@ abstract class Request<T extends @Nullable Object> {
     /** Ends this attempt. The next one begins after a delay that grows. Returns true, as the result of a step. */
     final boolean retry(final String reason) {
         release();
+        access.count(KeeperCounter.RETRIES);
         obstacle = reason;
         lastFailure = reason;
         delayNs = Math.clamp(2 * delayNs, MIN_DELAY_NS, MAX_DELAY_NS);

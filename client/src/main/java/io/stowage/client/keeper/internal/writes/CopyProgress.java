@@ -3,6 +3,7 @@ package io.stowage.client.keeper.internal.writes;
 import io.stowage.client.keeper.BlockCopier;
 import io.stowage.client.keeper.Chunk;
 import io.stowage.client.keeper.Extent;
+import io.stowage.client.keeper.SegmentStorage;
 import io.stowage.client.keeper.internal.basics.ApiFactory;
 import io.stowage.client.keeper.internal.basics.Extents;
 import io.stowage.client.keeper.internal.calls.CallFailures;
@@ -118,7 +119,9 @@ public final class CopyProgress implements ApiFactory.CopyControl {
 
     @Override
     public CompletableFuture<Long> inBlocks(final int blockBytes, final BlockCopier copier) {
-        final Plan given = new Plan(Objects.requireNonNull(copier), new DirtyBlocks(extentBytes, blockBytes));
+        final int unitBytes = copier instanceof RangeCopier ? SegmentStorage.BLOCK_BYTES : blockBytes;
+        final Plan given =
+                new Plan(Objects.requireNonNull(copier), new DirtyBlocks(extentBytes, blockBytes, unitBytes));
         if (!plan.compareAndSet(null, given)) {
             throw new IllegalStateException("inBlocks was already called for this copy");
         }
@@ -191,6 +194,11 @@ public final class CopyProgress implements ApiFactory.CopyControl {
         } else if (current != null) {
             current.blocks.onWritten(offset, length);
         }
+    }
+
+    /** Returns whether the destinations are known to be new segments with generation 0. */
+    public boolean isUnsealed() {
+        return phase == Phase.COPYING;
     }
 
     public boolean hasFailedToCreate() {
@@ -293,8 +301,8 @@ public final class CopyProgress implements ApiFactory.CopyControl {
             phase = Phase.CREATING;
             start(() -> steps().create(current.copier, now).thenApply(ignored -> Phase.COPYING), next -> phase = next);
         } else if (phase == Phase.COPYING) {
-            for (int block; (block = current.blocks.take()) >= 0; ) {
-                copyBlock(current, block, now);
+            for (DirtyBlocks.Range range; (range = current.blocks.take()) != null; ) {
+                copyBlock(current, range, now);
             }
             if (current.blocks.isClean() && !isWriteOpen) {
                 seal(current.copier, table, now);
@@ -302,10 +310,10 @@ public final class CopyProgress implements ApiFactory.CopyControl {
         }
     }
 
-    private void copyBlock(final Plan current, final int block, final Extent now) {
+    private void copyBlock(final Plan current, final DirtyBlocks.Range range, final Extent now) {
         final long minGeneration = now.generation();
-        final DirtyBlocks blocks = current.blocks;
-        start(() -> steps().copyBlock(current.copier, now, blocks.offset(block), blocks.length(block)), generation -> {
+        final int length = (int) (range.to() - range.from());
+        start(() -> steps().copyBlock(current.copier, now, range.from(), length), generation -> {
             if (generation < minGeneration) {
                 fail("a source has generation " + generation + ", but the table had " + minGeneration);
             }
@@ -313,7 +321,7 @@ public final class CopyProgress implements ApiFactory.CopyControl {
                 sourceGeneration = Math.max(sourceGeneration, generation);
             }
             oldestBlockGeneration = Math.min(oldestBlockGeneration, generation);
-            blocks.onCopied(block);
+            current.blocks.onCopied(range.block());
         });
     }
 

@@ -9,6 +9,8 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the running copies that a poll advances, so that its work does not grow with their number. A copy that has
@@ -18,6 +20,9 @@ final class CopyTurns<T> {
     static final int TURNS_PER_POLL = 64;
     static final int WOKEN_PER_POLL = 64;
 
+    /** Turns in every poll would cost a busy keeper more than its reads and writes. */
+    private static final long TURNS_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
     /** The copy whose last turn was longest ago comes first. */
     private final SequencedSet<T> copies = new LinkedHashSet<>();
 
@@ -25,6 +30,8 @@ final class CopyTurns<T> {
 
     /** The copies in {@link #woken}, so that each is queued once. */
     private final Set<T> queued = ConcurrentHashMap.newKeySet();
+
+    private @Nullable Long turnedAtNs;
 
     void add(final T copy) {
         copies.add(copy);
@@ -42,12 +49,15 @@ final class CopyTurns<T> {
     }
 
     /** Returns the copies for this poll, each once. */
-    Collection<T> next() {
-        if (copies.isEmpty() && woken.isEmpty()) {
+    Collection<T> next(final long nowNs) {
+        final boolean areTurnsDue = !copies.isEmpty() && (turnedAtNs == null || nowNs - turnedAtNs >= TURNS_NS);
+        if (areTurnsDue) {
+            turnedAtNs = nowNs;
+        } else if (woken.isEmpty()) {
             return List.of();
         }
         final Set<T> chosen = new LinkedHashSet<>();
-        for (int i = Math.min(copies.size(), TURNS_PER_POLL); i > 0; i--) {
+        for (int i = areTurnsDue ? Math.min(copies.size(), TURNS_PER_POLL) : 0; i > 0; i--) {
             final T copy = copies.removeFirst();
             copies.add(copy);
             chosen.add(copy);

@@ -1,6 +1,9 @@
 package io.stowage.client.keeper.internal.writes;
 
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which blocks of an extent remain to be copied, and when writes must wait. Writes may dirty only one block for
@@ -14,8 +17,20 @@ final class DirtyBlocks {
 
     private static final int CREDITS_PER_DIRTIED_BLOCK = 2;
 
+    /** What must be copied of one block, in bytes of the extent. */
+    record Range(int block, long from, long to) {
+        Range span(final Range other) {
+            return new Range(block, Math.min(from, other.from), Math.max(to, other.to));
+        }
+    }
+
     private final long extentBytes;
     private final int blockBytes;
+    private final int unitBytes;
+
+    /** The dirty blocks that have been copied before. The others are copied whole. */
+    private final Map<Integer, Range> rewritten = new HashMap<>();
+
     private final BitSet dirty = new BitSet();
     private final BitSet inFlight = new BitSet();
 
@@ -27,13 +42,15 @@ final class DirtyBlocks {
     private long credits = CREDITS_PER_DIRTIED_BLOCK * MAX_IN_FLIGHT;
     private boolean isFinal;
 
-    DirtyBlocks(final long extentBytes, final int blockBytes) {
+    /** A range that is copied again is a multiple of {@code unitBytes}. */
+    DirtyBlocks(final long extentBytes, final int blockBytes, final int unitBytes) {
         if (blockBytes < 1 || Math.ceilDiv(extentBytes, blockBytes) >= Integer.MAX_VALUE) {
             throw new IllegalArgumentException(
                     "cannot copy " + extentBytes + " bytes in blocks of " + blockBytes + " bytes");
         }
         this.extentBytes = extentBytes;
         this.blockBytes = blockBytes;
+        this.unitBytes = unitBytes;
         remaining = (int) Math.ceilDiv(extentBytes, blockBytes);
         dirty.set(0, remaining);
     }
@@ -49,7 +66,12 @@ final class DirtyBlocks {
     void onWritten(final long offset, final long length) {
         final long end = length == 0 ? 0 : Math.ceilDiv(offset + length, blockBytes);
         for (int block = (int) (offset / blockBytes); block < end; block++) {
-            if (!dirty.get(block)) {
+            final Range written =
+                    partOf(block, offset - offset % unitBytes, Math.ceilDiv(offset + length, unitBytes) * unitBytes);
+            if (dirty.get(block)) {
+                rewritten.computeIfPresent(block, (_, earlier) -> earlier.span(written));
+            } else {
+                rewritten.put(block, written);
                 dirty.set(block);
                 remaining += inFlight.get(block) ? 0 : 1;
                 credits -= CREDITS_PER_DIRTIED_BLOCK;
@@ -58,12 +80,13 @@ final class DirtyBlocks {
     }
 
     /**
-     * Takes the next block to copy, or returns -1 if none can start. A block is never in flight twice, because the older
+     * Takes the next block to copy, or returns null if none can start. A block is never in flight twice, because the older
      * data could arrive last.
      */
-    int take() {
+    @Nullable
+    Range take() {
         if (inFlightCount == Math.min(MAX_IN_FLIGHT, remaining)) {
-            return -1;
+            return null;
         }
         int block;
         do {
@@ -73,7 +96,8 @@ final class DirtyBlocks {
         dirty.clear(block);
         inFlight.set(block);
         inFlightCount++;
-        return block;
+        final Range again = rewritten.remove(block);
+        return again == null ? partOf(block, 0, extentBytes) : again;
     }
 
     void onCopied(final int block) {
@@ -84,11 +108,8 @@ final class DirtyBlocks {
         isFinal |= remaining <= FINAL_BLOCKS;
     }
 
-    long offset(final int block) {
-        return (long) block * blockBytes;
-    }
-
-    int length(final int block) {
-        return (int) Math.min(blockBytes, extentBytes - offset(block));
+    private Range partOf(final int block, final long from, final long to) {
+        final long start = (long) block * blockBytes;
+        return new Range(block, Math.max(from, start), Math.min(to, Math.min(start + blockBytes, extentBytes)));
     }
 }

@@ -113,7 +113,7 @@ public final class WriteGate implements ApiFactory.WriteListener {
     public int poll(final long nowNs) {
         int work = 0;
         // A step may call the keeper, and thereby end another copy.
-        for (final CopyProgress copy : turns.next()) {
+        for (final CopyProgress copy : turns.next(nowNs)) {
             work += copy.poll(table, lease, isWriting(copy.extentId()), nowNs);
             if (copy.needsPoll()) {
                 turns.wake(copy);

@@ -135,6 +135,15 @@ class GuardRulesTest {
                         replicas().leftover(4, 5).down(Loss.LOST, 3),
                         DELETE),
                 permits(
+                        "the remains of a failed copy while a chunk is lost",
+                        replicas().leftover(4, 0).down(Loss.LOST, 3),
+                        new Deletion(at(4), Set.of(), true)),
+                waits(
+                        Rule.DEGRADED,
+                        "the same, if a listing shows that it has data",
+                        replicas().leftover(4, 5).down(Loss.LOST, 3),
+                        new Deletion(at(4), Set.of(), true)),
+                permits(
                         "the source of a move, if that chunk was lost before",
                         replicas().leftover(4, 5).down(Loss.LOST, 3),
                         new Deletion(at(4), Set.of(3))),
