@@ -57,7 +57,7 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <doclint>none</doclint>
-          <excludePackageNames>io.stowage.codecs.wire</excludePackageNames>
+          <excludePackageNames>io.stowage.codecs.wire:io.stowage.codecs.segment</excludePackageNames>
           <skip>false</skip>
           <noindex>true</noindex>
           <use>false</use>
@@ -80,6 +80,7 @@
               <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
               <arguments>
                 <argument>${schema.file}</argument>
+                <argument>${project.basedir}/src/main/resources/io/stowage/codecs/segment-schema.xml</argument>
               </arguments>
               <systemProperties>
                 <systemProperty>

@@ -12,7 +12,7 @@
 
   <artifactId>stowage-store</artifactId>
   <name>Stowage segment storage</name>
-  <description>A storage for segments in files, with atomic writes and checksums.</description>
+  <description>A storage for segments in files, with atomic writes and checksums, and a transport for them over TCP.</description>
 
   <properties>
     <maven.javadoc.skip>false</maven.javadoc.skip>
@@ -22,6 +22,10 @@
     <dependency>
       <groupId>io.stowage</groupId>
       <artifactId>stowage-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>

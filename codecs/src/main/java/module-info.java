@@ -6,6 +6,8 @@ module stowage.codecs {
     requires org.jspecify;
 
     exports io.stowage.codecs;
+    exports io.stowage.codecs.segment to
+            stowage.store;
     exports io.stowage.codecs.wire to
             stowage.client,
             stowage.sqlite,

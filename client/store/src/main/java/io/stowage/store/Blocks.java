@@ -18,7 +18,12 @@ final class Blocks {
 
     /** Reads a range into a new buffer, with zeros for the part behind the end of the file. */
     static ByteBuffer read(final FileChannel file, final long position, final int length) throws IOException {
-        final ByteBuffer bytes = ByteBuffer.allocate(length);
+        return readInto(file, position, ByteBuffer.allocate(length));
+    }
+
+    /** Leaves the part behind the end of the file as it is. */
+    static ByteBuffer readInto(final FileChannel file, final long position, final ByteBuffer bytes) throws IOException {
+        final int length = bytes.limit();
         for (int done = 0; done < length; ) {
             final int count = file.read(bytes.slice(done, Math.min(length - done, MAX_CALL_BYTES)), position + done);
             if (count < 0) {
@@ -44,6 +49,10 @@ final class Blocks {
 
     static boolean isZero(final ByteBuffer block) {
         return block.equals(ZEROS.slice(0, BLOCK_BYTES));
+    }
+
+    static void clear(final ByteBuffer block) {
+        block.put(0, ZEROS, 0, BLOCK_BYTES);
     }
 
     static long roundUp(final long bytes) {

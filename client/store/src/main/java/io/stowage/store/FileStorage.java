@@ -2,8 +2,9 @@ package io.stowage.store;
 
 import static java.nio.file.StandardOpenOption.READ;
 
+import io.stowage.client.keeper.RangeStorage;
+import io.stowage.client.keeper.SegmentRange;
 import io.stowage.client.keeper.SegmentRequest;
-import io.stowage.client.keeper.SegmentStorage;
 import io.stowage.client.keeper.StoredSegment;
 import java.io.Closeable;
 import java.io.IOException;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A segment may have up to 16 GiB, and a write up to 1 GiB. The storage keeps up to 130 files open, and one more for
  * each call that is running.
  */
-public final class FileStorage implements SegmentStorage, Closeable {
+public final class FileStorage implements RangeStorage, Closeable {
     private static final int MAX_WRITE_BYTES = 1 << 30;
 
     private final SegmentDirectory directory;
@@ -128,7 +129,19 @@ public final class FileStorage implements SegmentStorage, Closeable {
     @Override
     public void write(final SegmentRequest request) throws IOException {
         checkWrite(request);
-        changes.write(request);
+        changes.write(
+                SegmentName.of(request),
+                List.of(new SegmentRange(request.offset(), request.data())),
+                request.generation());
+    }
+
+    @Override
+    public void writeRanges(final SegmentRequest request, final List<SegmentRange> ranges) throws IOException {
+        checkWrite(request);
+        for (final SegmentRange range : ranges) {
+            SegmentLayout.checkLimit(SegmentName.of(request), range.offset(), range.data().length);
+        }
+        changes.write(SegmentName.of(request), ranges, request.generation());
     }
 
     @Override

@@ -23,6 +23,7 @@ final class JournalCycle {
     private static final int MAX_RECORDS = 512;
 
     private final SegmentDirectory directory;
+    private final ParallelFlush flushes;
     private final Map<SegmentName, FileChannel> files = new HashMap<>();
 
     /** Includes the segments that were deleted since. */
@@ -36,6 +37,7 @@ final class JournalCycle {
 
     JournalCycle(final SegmentDirectory directory) {
         this.directory = directory;
+        flushes = new ParallelFlush(directory.isOnRealDisk());
     }
 
     /** Returns null if the record must wait for a checkpoint. */
@@ -76,9 +78,7 @@ final class JournalCycle {
     }
 
     synchronized void flushFiles() throws IOException {
-        for (final FileChannel file : files.values()) {
-            file.force(false);
-        }
+        flushes.flush(files.values());
     }
 
     /** Closes the files without a flush, and remembers which segments have records. */

@@ -3,11 +3,13 @@ package io.stowage.store;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.stowage.client.keeper.SegmentRange;
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.codecs.Provision;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.util.List;
 
 /** The steps of each change of a segment, in an order that a power cut may interrupt anywhere. Thread-safe. */
 record SegmentChanges(SegmentDirectory directory, AtomicWrites writes, ThinUsage thinUsage) {
@@ -21,9 +23,10 @@ record SegmentChanges(SegmentDirectory directory, AtomicWrites writes, ThinUsage
         T run(FileChannel file) throws IOException;
     }
 
-    void write(final SegmentRequest request) throws IOException {
-        final SegmentName name = SegmentName.of(request);
-        commit(withFile(name, file -> plan(file, SegmentHeader.require(file, name), request)));
+    void write(final SegmentName name, final List<SegmentRange> ranges, final long generation) throws IOException {
+        commit(withFile(
+                name,
+                file -> WritePlan.write(file, SegmentHeader.require(file, name), ranges, Origin.WRITTEN, generation)));
     }
 
     void create(final SegmentRequest request) throws IOException {

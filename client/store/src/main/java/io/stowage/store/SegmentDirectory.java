@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
@@ -43,6 +44,10 @@ final class SegmentDirectory implements Closeable {
         }
     }
 
+    boolean isOnRealDisk() {
+        return root.getFileSystem().provider().equals(FileSystems.getDefault().provider());
+    }
+
     Journal openJournal() throws IOException {
         lock.verify();
         return new Journal(root.resolve("store-journal"));
@@ -56,7 +61,10 @@ final class SegmentDirectory implements Closeable {
     @Nullable
     FileChannel open(final SegmentName name, final OpenOption... options) throws IOException {
         lock.verify();
-        for (final Provision provision : PROVISIONS) {
+        // An exception would cost each request for a thin segment more than these two calls.
+        final boolean isOnlyThin =
+                Files.exists(path(name, Provision.THIN)) && !Files.exists(path(name, Provision.THICK));
+        for (final Provision provision : isOnlyThin ? PROVISIONS.reversed() : PROVISIONS) {
             try {
                 return FileChannel.open(path(name, provision), options);
             } catch (final NoSuchFileException _) {

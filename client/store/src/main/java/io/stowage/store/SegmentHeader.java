@@ -1,7 +1,5 @@
 package io.stowage.store;
 
-import static io.stowage.client.keeper.SegmentStorage.BLOCK_BYTES;
-
 import io.stowage.client.keeper.DamagedRangeException;
 import io.stowage.codecs.Provision;
 import java.io.IOException;
@@ -25,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 record SegmentHeader(SegmentName name, long generation, long thickBytes, long end, Origin origin, List<Group> groups) {
     private static final int FIXED_BYTES = 45;
     private static final int GROUP_BYTES = Integer.BYTES + Character.BYTES;
+
+    /** Enough for a segment of 256 MiB. Each request reads the header, and a longer one takes a second call. */
+    private static final int USUAL_BYTES = 512;
 
     /**
      * Describes a group of blocks.
@@ -53,13 +54,13 @@ record SegmentHeader(SegmentName name, long generation, long thickBytes, long en
 
     /** Returns null if the header is damaged, was never written, or belongs to another segment. */
     static @Nullable SegmentHeader read(final FileChannel file, final SegmentName name) throws IOException {
-        final ByteBuffer start = Blocks.read(file, 0, BLOCK_BYTES);
+        final ByteBuffer start = Blocks.read(file, 0, USUAL_BYTES);
         final int count = start.getInt(Integer.BYTES);
         if (count < 0 || count > SegmentLayout.MAX_GROUPS) {
             return null;
         }
         final int length = FIXED_BYTES + count * GROUP_BYTES;
-        final ByteBuffer bytes = length <= BLOCK_BYTES ? start.limit(length) : Blocks.read(file, 0, length);
+        final ByteBuffer bytes = length <= USUAL_BYTES ? start.limit(length) : Blocks.read(file, 0, length);
         bytes.position(2 * Integer.BYTES);
         if (!Blocks.isSealed(bytes) || !name.equals(new SegmentName(bytes.getLong(), bytes.getInt()))) {
             return null;

@@ -65,19 +65,28 @@ final class SegmentReader {
 
     private void readInGroup(final int first, final int end) throws IOException {
         final Checksums checksums = Checksums.read(file, header, SegmentLayout.groupOf(first));
-        final ByteBuffer stored = Blocks.read(file, SegmentLayout.dataPosition(first), (end - first) * BLOCK_BYTES);
+        final long start = offsetOf(first) - offset;
+        final int bytes = (end - first) * BLOCK_BYTES;
+        // Whole blocks need no second buffer.
+        final boolean isInPlace = start >= 0 && start + bytes <= data.length;
+        final ByteBuffer stored =
+                isInPlace ? ByteBuffer.wrap(data).slice((int) start, bytes) : ByteBuffer.allocate(bytes);
+        Blocks.readInto(file, SegmentLayout.dataPosition(first), stored);
         for (int block = first; block < end; block++) {
+            final ByteBuffer content = stored.slice((block - first) * BLOCK_BYTES, BLOCK_BYTES);
             if (checksums.get(block) == Checksums.HOLE) {
+                Blocks.clear(content);
                 continue;
             }
-            final ByteBuffer content = stored.slice((block - first) * BLOCK_BYTES, BLOCK_BYTES);
             if (Checksums.of(content) != checksums.get(block)) {
                 throw new DamagedRangeException(
                         "the block at offset " + offsetOf(block) + " of segment " + header.name() + " is damaged");
             }
             final long from = Math.max(offset, offsetOf(block));
             final long to = Math.min(offset + data.length, offsetOf(block + 1));
-            content.get((int) (from - offsetOf(block)), data, (int) (from - offset), (int) (to - from));
+            if (!isInPlace) {
+                content.get((int) (from - offsetOf(block)), data, (int) (from - offset), (int) (to - from));
+            }
             usedLength = (int) (to - offset);
         }
     }

@@ -6,6 +6,7 @@ import static io.stowage.store.SegmentLayout.blockAt;
 import static io.stowage.store.SegmentLayout.groupAt;
 import static io.stowage.store.SegmentLayout.groupEnd;
 
+import io.stowage.client.keeper.SegmentRange;
 import io.stowage.store.RedoRecord.Piece;
 import io.stowage.store.SegmentHeader.Group;
 import java.io.IOException;
@@ -50,13 +51,30 @@ final class WritePlan {
             final Origin origin,
             final long generation)
             throws IOException {
+        return write(file, before, List.of(new SegmentRange(offset, data)), origin, generation);
+    }
+
+    /** The ranges must not share a block, because each is completed with the bytes that the file has now. */
+    static Result write(
+            final FileChannel file,
+            final SegmentHeader before,
+            final List<SegmentRange> ranges,
+            final Origin origin,
+            final long generation)
+            throws IOException {
         final WritePlan plan = new WritePlan(file, before);
-        for (long at = offset, next; at < offset + data.length; at = next) {
-            next = Math.min(offset + data.length, groupEnd(at));
-            plan.writeInGroup(at, ByteBuffer.wrap(data).slice((int) (at - offset), (int) (next - at)), origin);
-            plan.end = Math.max(plan.end, next);
+        for (final SegmentRange range : ranges) {
+            plan.write(range.offset(), range.data(), origin);
         }
         return plan.finish(generation);
+    }
+
+    private void write(final long offset, final byte[] data, final Origin origin) throws IOException {
+        for (long at = offset, next; at < offset + data.length; at = next) {
+            next = Math.min(offset + data.length, groupEnd(at));
+            writeInGroup(at, ByteBuffer.wrap(data).slice((int) (at - offset), (int) (next - at)), origin);
+            end = Math.max(end, next);
+        }
     }
 
     /** The record has at most two blocks of data, two of checksums, and the header. */

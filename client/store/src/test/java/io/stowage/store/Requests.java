@@ -1,11 +1,14 @@
 package io.stowage.store;
 
 import io.stowage.client.keeper.FencingToken;
+import io.stowage.client.keeper.SegmentRange;
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.client.keeper.internal.daemon.Ranges;
 import io.stowage.codecs.Tier;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /** Builds the requests and data of the tests. */
@@ -26,6 +29,10 @@ final class Requests {
 
     static SegmentRequest write(final long extent, final long generation, final long offset, final byte[] data) {
         return request(Operation.WRITE, extent, generation, offset, 0, data);
+    }
+
+    static SegmentRequest writeRanges(final long extent, final long generation, final SegmentRange... ranges) {
+        return request(Operation.WRITE_RANGES, extent, generation, 0, 0, Ranges.encode(List.of(ranges)));
     }
 
     static SegmentRequest discard(final long extent, final long generation, final long offset, final long length) {

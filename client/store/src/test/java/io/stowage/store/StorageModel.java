@@ -2,9 +2,11 @@ package io.stowage.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.keeper.SegmentRange;
 import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentRequest.Operation;
 import io.stowage.client.keeper.StoredSegment;
+import io.stowage.client.keeper.internal.daemon.Ranges;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,6 +55,17 @@ final class StorageModel {
             return Requests.discard(
                     extent, ++lastGeneration, isWhole ? 0 : start(extent) + offset, isWhole ? 8 << 20 : data.length);
         }
+        if (choice > 12) {
+            return Requests.writeRanges(
+                    extent,
+                    ++lastGeneration,
+                    new SegmentRange(
+                            start(extent) + random.nextInt(1_000),
+                            Requests.bytes(1 + random.nextInt(4_096), lastGeneration)),
+                    new SegmentRange(
+                            start(extent) + 10_000 + random.nextInt(5_000),
+                            Requests.bytes(1 + random.nextInt(4_096), -lastGeneration)));
+        }
         // A repair keeps the generation.
         return Requests.write(extent, choice == 3 ? stored : ++lastGeneration, start(extent) + offset, data);
     }
@@ -61,7 +74,7 @@ final class StorageModel {
     void apply(final FileStorage storage, final SegmentRequest request) throws IOException {
         final long extent = request.extent();
         final List<Version> versions = versions(extent);
-        final Version base = request.operation() == Operation.WRITE || request.operation() == Operation.DISCARD
+        final Version base = request.operation() != Operation.CREATE && request.operation() != Operation.DELETE
                 ? versions.getFirst()
                 : Version.ABSENT;
         final Version next = request.operation() == Operation.DELETE
@@ -72,13 +85,19 @@ final class StorageModel {
             case CREATE -> storage.create(request);
             case DELETE -> storage.delete(request);
             case DISCARD -> storage.discard(request);
+            case WRITE_RANGES -> storage.writeRanges(request, Ranges.decode(request.data()));
             default -> storage.write(request);
         }
         allowed.put(extent, new ArrayList<>(List.of(next)));
     }
 
-    private static ByteBuffer changed(final ByteBuffer base, final SegmentRequest request) {
+    private static ByteBuffer changed(final ByteBuffer base, final SegmentRequest request) throws IOException {
         final ByteBuffer data = ByteBuffer.allocate(SEGMENT_BYTES).put(0, base, 0, SEGMENT_BYTES);
+        if (request.operation() == Operation.WRITE_RANGES) {
+            Ranges.decode(request.data())
+                    .forEach(range -> data.put((int) (range.offset() - start(request.extent())), range.data()));
+            return data;
+        }
         final long offset = request.offset() - start(request.extent());
         if (request.operation() != Operation.DISCARD) {
             return data.put((int) offset, request.data());
