@@ -31,8 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 class KeeperMetricsTest {
     private static void export(final ExtentKeeper keeper, final MeterRegistry registry) {
         for (KeeperCounter counter : KeeperCounter.values()) {
-            FunctionCounter.builder(counter.metricName(), keeper.counters(), counters -> counters.get(counter))
-                    .register(registry);
+            if (counter == KeeperCounter.QUEUED_BYTES) {
+                registry.gauge(counter.metricName(), keeper.counters(), counters -> counters.get(counter));
+            } else {
+                FunctionCounter.builder(counter.metricName(), keeper.counters(), counters -> counters.get(counter))
+                        .register(registry);
+            }
         }
     }
 

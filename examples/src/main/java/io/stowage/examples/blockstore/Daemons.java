@@ -5,34 +5,24 @@ import io.stowage.client.keeper.Extent;
 import io.stowage.client.keeper.ExtentKind;
 import io.stowage.client.keeper.FencingToken;
 import io.stowage.client.keeper.Replicas;
-import io.stowage.client.keeper.SegmentReply;
-import io.stowage.client.keeper.SegmentRequest;
 import io.stowage.client.keeper.SegmentTransport;
 import io.stowage.client.keeper.ShardWrite;
-import io.stowage.client.keeper.StoredSegment;
 import io.stowage.codecs.Tier;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The HTTP client of the {@link StorageDaemon}s. It carries the SDK's requests, which is all that replicas need. It also
- * reads and writes shards, and mirrors the catalog.
- */
-final class Daemons implements SegmentTransport {
+/** The HTTP client of the {@link StorageDaemon}s, for what the SDK's transport does not carry: shards and the catalog. */
+final class Daemons {
     private static final long TIMEOUT_SECONDS = 5;
 
     /** A daemon writes all of a thick segment when it creates it. */
@@ -47,7 +37,6 @@ final class Daemons implements SegmentTransport {
             .build();
 
     private final int manager;
-    private final Runnable replyListener;
 
     /** Thrown when the daemon's segment is older than the requested generation. */
     static final class StaleException extends RuntimeException {
@@ -68,72 +57,16 @@ final class Daemons implements SegmentTransport {
         }
     }
 
-    /** Creates a client that calls {@code replyListener} after each reply to a request of the SDK. */
-    Daemons(final int manager, final Runnable replyListener) {
+    Daemons(final int manager) {
         this.manager = manager;
-        this.replyListener = replyListener;
     }
 
     /** Returns the settings for the keeper, and for a rebuild of its table. {@link ShardDisks} calls the repairer. */
-    Replicas.Context replicas(final LongConsumer repairer) {
-        return new Replicas.Context(this)
+    Replicas.Context replicas(final SegmentTransport transport, final LongConsumer repairer) {
+        return new Replicas.Context(transport)
                 .writeQuorum(WRITE_QUORUM)
                 .timeoutNs(Waiter.TIMEOUT_NS)
                 .disks(replicas -> new ShardDisks(replicas, this, repairer));
-    }
-
-    @Override
-    public CompletableFuture<SegmentReply> send(final Chunk chunk, final SegmentRequest request) {
-        final HttpRequest.Builder builder = request(chunk, request.tier(), "segment", request.token())
-                .header("Operation", request.operation().name())
-                .header("Extent", String.valueOf(request.extent()))
-                .header("Generation", String.valueOf(request.expectedGeneration()))
-                .header("Next-Generation", String.valueOf(request.generation()))
-                .header("Offset", String.valueOf(request.offset()))
-                .header("Length", String.valueOf(request.length()))
-                .POST(HttpRequest.BodyPublishers.ofByteArray(request.data()));
-        final boolean isListing = request.operation() == SegmentRequest.Operation.LIST;
-        if (isListing) {
-            // Much shorter than the SDK's timeout, because these disks are small.
-            builder.timeout(Duration.ofSeconds(TIMEOUT_SECONDS));
-        }
-        final var sent = http.sendAsync(builder.build(), HttpResponse.BodyHandlers.ofByteArray());
-        final var decoded = sent.thenApply(response -> decode(requireOk(response), isListing));
-        final boolean beginsCopy = request.operation() == SegmentRequest.Operation.CREATE && request.generation() == 0;
-        final CompletableFuture<SegmentReply> result = new CompletableFuture<>();
-        final var _ = (beginsCopy ? Copier.paced(decoded) : decoded).whenComplete((reply, failure) -> {
-            if (failure == null) {
-                result.complete(reply);
-            } else {
-                Errors.haltIfOutOfMemory(failure);
-                result.completeExceptionally(failure);
-            }
-            // Only now does a poll find the reply.
-            replyListener.run();
-        });
-        // Otherwise a request to a hung daemon would keep its body in memory.
-        final var _ = result.whenComplete((_, failure) -> {
-            if (failure instanceof CancellationException) {
-                sent.cancel(true);
-            }
-        });
-        return result;
-    }
-
-    private static SegmentReply decode(final HttpResponse<byte[]> response, final boolean isListing) {
-        final HttpHeaders headers = response.headers();
-        final List<StoredSegment> segments = isListing
-                ? rows(response)
-                        .map(words -> new StoredSegment(
-                                Long.parseLong(words[0]), Integer.parseInt(words[1]), Long.parseLong(words[2])))
-                        .toList()
-                : List.of();
-        return new SegmentReply(
-                SegmentReply.Status.valueOf(headers.firstValue("Status").orElseThrow()),
-                headers.firstValueAsLong("Epoch").orElseThrow(),
-                generation(response),
-                isListing ? new byte[0] : response.body(),
-                segments);
     }
 
     /** Reads a shard, or the source of a conversion into shards. */
@@ -212,7 +145,7 @@ final class Daemons implements SegmentTransport {
             final Chunk chunk, final Tier tier, final Object path, final FencingToken token) {
         return HttpRequest.newBuilder(
                         URI.create("http://" + (chunk.ip().contains(":") ? "[" + chunk.ip() + "]" : chunk.ip()) + ":"
-                                + chunk.port() + "/" + chunk.id() + "/" + manager + "/" + path))
+                                + StorageDaemon.httpPort(chunk.port()) + "/" + chunk.id() + "/" + manager + "/" + path))
                 .header("Epoch", String.valueOf(token.epoch()))
                 .header("Sequence", String.valueOf(token.sequence()))
                 .header("Tier", tier.name());

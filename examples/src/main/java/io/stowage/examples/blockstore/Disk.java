@@ -1,5 +1,9 @@
 package io.stowage.examples.blockstore;
 
+import io.stowage.client.keeper.SegmentReply;
+import io.stowage.client.keeper.SegmentRequest;
+import io.stowage.client.keeper.SegmentRequest.Operation;
+import io.stowage.client.keeper.SegmentServer;
 import io.stowage.codecs.Tier;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -40,6 +44,18 @@ final class Disk implements AutoCloseable {
             managers.put(manager, new ManagerDirectory(directory, manager));
         }
         return managers.get(manager);
+    }
+
+    /** Serves a request of the SDK. Check first that the right disk is mounted. */
+    SegmentReply serve(final SegmentRequest request) throws IOException {
+        final SegmentServer server = manager(request.manager()).server();
+        if (request.operation() == Operation.LIST || request.operation() == Operation.FENCE) {
+            return server.serve(request);
+        }
+        // The server has locks of its own, but the shards' requests and the migration bypass it.
+        synchronized (lockOf(request.extent())) {
+            return server.serve(request);
+        }
     }
 
     /** Returns the lock that keeps a change of an extent's segments from overlapping another call for them. */

@@ -1,7 +1,8 @@
 package io.stowage.examples.blockstore;
 
+import io.stowage.client.keeper.RangeStorage;
+import io.stowage.client.keeper.SegmentRange;
 import io.stowage.client.keeper.SegmentRequest;
-import io.stowage.client.keeper.SegmentStorage;
 import io.stowage.client.keeper.StoredSegment;
 import io.stowage.store.FileStorage;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An old file counts until the imported segment has a generation, which it gets last. So a crash at any point leaves
  * one complete segment.
  */
-record MigratingStorage(FileStorage files, OldSegments old, int manager) implements SegmentStorage {
+record MigratingStorage(FileStorage files, OldSegments old, int manager) implements RangeStorage {
     /** Imports a segment and deletes its old file, if it has one. Like any change, it must not overlap another call for it. */
     void migrate(final SegmentAddress address) throws IOException {
         final OldSegments.Segment segment = findOld(address.request());
@@ -57,6 +58,12 @@ record MigratingStorage(FileStorage files, OldSegments old, int manager) impleme
     public void write(final SegmentRequest request) throws IOException {
         migrate(SegmentAddress.of(request));
         files.write(request);
+    }
+
+    @Override
+    public void writeRanges(final SegmentRequest request, final List<SegmentRange> ranges) throws IOException {
+        migrate(SegmentAddress.of(request));
+        files.writeRanges(request, ranges);
     }
 
     @Override

@@ -3,10 +3,6 @@ package io.stowage.examples.blockstore;
 import com.sun.net.httpserver.HttpExchange;
 import io.stowage.client.ChunkClient;
 import io.stowage.client.keeper.FencingToken;
-import io.stowage.client.keeper.SegmentReply;
-import io.stowage.client.keeper.SegmentRequest;
-import io.stowage.client.keeper.SegmentRequest.Operation;
-import io.stowage.client.keeper.SegmentServer;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.DurableFiles;
 import java.io.IOException;
@@ -22,7 +18,6 @@ import java.util.stream.Stream;
  * Serves the HTTP requests of a {@link StorageDaemon}. Paths begin with {@code /CHUNK/MANAGER}:
  *
  * <pre>
- *  POST /segment  a request of the SDK, which its {@link SegmentServer} checks and serves; the fields are headers
  *  PUT  /catalog  adds lines to this disk's copy of the catalog; GET returns it
  * </pre>
  *
@@ -30,7 +25,7 @@ import java.util.stream.Stream;
  * Requests for different extents run concurrently, so their writes share flushes.
  */
 final class SegmentRequests implements Http.Handler {
-    private static final Pattern PATH = Pattern.compile("/(\\d+)/(\\d+)/(\\d+|segment|catalog|shards)");
+    private static final Pattern PATH = Pattern.compile("/(\\d+)/(\\d+)/(\\d+|catalog|shards)");
 
     private final ChunkClient client;
     private final int chunk;
@@ -59,9 +54,6 @@ final class SegmentRequests implements Http.Handler {
             throws IOException {
         final Path catalog = disk.directory().resolve("catalog-" + manager);
         switch (request.getRequestMethod() + " /" + resource.replaceFirst("\\d+", "EXTENT")) {
-            case "POST /segment" -> {
-                return serveSdk(request, manager, body);
-            }
             case "GET /catalog" -> {
                 return contents(catalog);
             }
@@ -78,41 +70,6 @@ final class SegmentRequests implements Http.Handler {
             default -> throw new IllegalArgumentException("this path does not support " + request.getRequestMethod());
         }
         return new byte[0];
-    }
-
-    private byte[] serveSdk(final HttpExchange request, final int manager, final byte[] body) throws IOException {
-        final String operation = request.getRequestHeaders().getFirst("Operation");
-        final SegmentReply reply = serveSdk(new SegmentRequest(
-                Operation.valueOf(String.valueOf(operation)),
-                manager,
-                chunk,
-                tier(request),
-                header(request, "Extent"),
-                token(request),
-                header(request, "Generation"),
-                header(request, "Next-Generation"),
-                header(request, "Offset"),
-                header(request, "Length"),
-                body));
-        request.getResponseHeaders().set("Status", reply.status().name());
-        request.getResponseHeaders().set("Epoch", String.valueOf(reply.epoch()));
-        request.getResponseHeaders().set("Generation", String.valueOf(reply.generation()));
-        return reply.segments().isEmpty()
-                ? reply.data()
-                : Http.text(reply.segments().stream()
-                        .map(segment -> segment.extent() + " " + segment.chunk() + " " + segment.generation())
-                        .collect(Collectors.joining("\n")));
-    }
-
-    private SegmentReply serveSdk(final SegmentRequest request) throws IOException {
-        final SegmentServer server = disk.manager(request.manager()).server();
-        if (request.operation() == Operation.LIST || request.operation() == Operation.FENCE) {
-            return server.serve(request);
-        }
-        // The server has locks of its own, but the shards' requests and the migration bypass it.
-        synchronized (disk.lockOf(request.extent())) {
-            return server.serve(request);
-        }
     }
 
     private ShardRequests shards(final HttpExchange request, final int manager) throws IOException {

@@ -5,9 +5,10 @@ import io.stowage.client.TlsConnector;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.blocking.BlockingOperator;
 import io.stowage.codecs.Role;
+import io.stowage.store.tcp.TcpTransport;
 import java.nio.file.Path;
 
-/** Configures the Stowage session of the volume service and the storage daemon. */
+/** Configures the Stowage session and the transport of the volume service and the storage daemon. */
 final class Sessions {
     private Sessions() {}
 
@@ -23,6 +24,15 @@ final class Sessions {
                 .errorHandler(Errors::report);
         final String ca = System.getProperty("tlsCa");
         return ca == null ? session : session.tls(new TlsConnector(new TlsFiles(Path.of(ca), null, null)));
+    }
+
+    /**
+     * Opens the transport for replicas. With {@code -Dclients=DIRECTORY}, it uses the role's certificate from the
+     * {@code clients} that {@code stowage init} has written. Otherwise it is as open as the example's HTTP and NBD.
+     */
+    static TcpTransport transport(final String role) {
+        final String clients = System.getProperty("clients");
+        return clients == null ? TcpTransport.insecure() : TcpTransport.open(Path.of(clients, role));
     }
 
     static SessionContext ofManager(final String channel, final String secretsFile, final String id) {

@@ -9,12 +9,13 @@ import io.stowage.client.chunk.ChunkRegistration;
 import io.stowage.client.chunk.ChunkState;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.FileErrors;
+import io.stowage.store.tcp.TcpTransport;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The storage daemon of one disk. It registers with Stowage as a chunk, and serves segments to the volume service over
- * HTTP ({@link SegmentRequests}). It is unaware of replication.
+ * The storage daemon of one disk. It registers with Stowage as a chunk, and serves replicas over the SDK's transport.
+ * On the next port, it serves shards and the catalog over HTTP ({@link SegmentRequests}).
  *
  * <p>{@code -DfastTier=SIZE} adds a PERFORMANCE tier. A disk stays in the pool in which it first registers.
  */
@@ -23,6 +24,7 @@ public final class StorageDaemon implements AutoCloseable {
     private final ChunkDirectory measurements;
     private final int chunk;
     private final ChunkClient client;
+    private final TcpTransport transport = Sessions.transport("agent");
     private final HttpServer http;
     private final Migration migration;
 
@@ -48,7 +50,8 @@ public final class StorageDaemon implements AutoCloseable {
                 // awaitDisk has checked the mount, and all segments are files here.
                 .emptyDisk(ChunkIdentity.holdsNoData(directory)));
         chunk = client.chunk();
-        http = Http.serve(args[5], port, new SegmentRequests(client, disk));
+        transport.listen(args[5], port, request -> client.withOwnDisk(() -> disk.serve(request)));
+        http = Http.serve(args[5], httpPort(port), new SegmentRequests(client, disk));
         // Only now is it certain that no old daemon still serves this disk.
         migration = new Migration(disk, client);
         System.out.println("chunk " + chunk + " serves " + directory);
@@ -72,6 +75,10 @@ public final class StorageDaemon implements AutoCloseable {
         System.exit(1);
     }
 
+    static int httpPort(final int registeredPort) {
+        return registeredPort + 1;
+    }
+
     Disk disk() {
         return disk;
     }
@@ -87,6 +94,7 @@ public final class StorageDaemon implements AutoCloseable {
 
     @Override
     public void close() {
+        transport.close();
         http.stop(0);
         migration.close();
         client.close();

@@ -12,6 +12,7 @@ import io.stowage.codecs.AdminState;
 import io.stowage.codecs.Tier;
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.sqlite.SqliteExtentTable;
+import io.stowage.store.tcp.TcpTransport;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -96,8 +97,9 @@ public final class TableTool {
             throws IOException, InterruptedException {
         final Path scratch = Files.createTempDirectory("rebuild");
         try (SqlExtentTable table = Tables.openForRebuild(location, applies ? Path.of(location) : scratch);
-                BlockingOperator server = Sessions.connect(session)) {
-            final Daemons daemons = new Daemons(session.senderId(), () -> {});
+                BlockingOperator server = Sessions.connect(session);
+                TcpTransport transport = Sessions.transport("extent-manager")) {
+            final Daemons daemons = new Daemons(session.senderId());
             final Map<Integer, CompletableFuture<String>> copies = new TreeMap<>();
             server.chunks().stream()
                     .filter(row -> row.adminState() != AdminState.REMOVED)
@@ -105,7 +107,7 @@ public final class TableTool {
                             row.chunk(), row.ip(), row.port(), row.health(), row.adminState(), row.isolation()))
                     .forEach(chunk -> copies.put(chunk.id(), daemons.catalog(chunk)));
             final Catalog catalog = draftCatalog(table, copies.values());
-            final RebuildPlan plan = new TableRebuild(table, daemons.replicas(_ -> {}), (extent, tier) -> {
+            final RebuildPlan plan = new TableRebuild(table, daemons.replicas(transport, _ -> {}), (extent, tier) -> {
                         final ExtentPolicy policy = catalog.policy(Volume.volumeOf(extent));
                         return tier == Tier.CAPACITY ? policy.capacity() : policy.performance();
                     })

@@ -8,6 +8,7 @@ import io.stowage.client.keeper.Location;
 import io.stowage.client.space.ExtentSettings;
 import io.stowage.client.sql.SqlExtentTable;
 import io.stowage.examples.blockstore.Waiter.TableException;
+import io.stowage.store.tcp.TcpTransport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * releases the lock while it waits for the disks, the table or a retry, so other requests go on meanwhile.
  */
 final class Volumes implements AutoCloseable {
-    /** Limits memory use, because each copy passes four blocks at a time through this process. */
+    /** Limits memory use, because each copy of a shard passes four blocks at a time through this process. */
     private static final int MAX_COPIES = 32;
 
     /** The base interval for tiering and locality ({@code -DpolicyMs}). */
@@ -49,6 +50,7 @@ final class Volumes implements AutoCloseable {
     private final Catalog catalog;
     private final ExtentKeeper keeper;
     private final Shards shards;
+    private final TcpTransport transport = Sessions.transport("extent-manager");
     private final MetadataMirror mirror;
     private final Waiter waiter = new Waiter(this, this::poll);
     private final Set<Integer> chunks = new HashSet<>();
@@ -68,10 +70,10 @@ final class Volumes implements AutoCloseable {
         }
         catalog = new Catalog(table.properties(), (key, value) -> waiter.await(table.setPropertyAsync(key, value)));
         this.table = table.policies(extent -> catalog.policy(Volume.volumeOf(extent.id())));
-        final Daemons daemons = new Daemons(session.senderId(), waiter::wake);
+        final Daemons daemons = new Daemons(session.senderId());
         mirror = new MetadataMirror(table, daemons);
-        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(session, table, daemons.replicas(this::startRepair))
-                .asyncTableChanges(true)
+        keeper = ExtentKeeper.connect(new ExtentKeeper.Context(
+                        session, table, daemons.replicas(new WakingTransport(transport, waiter), this::startRepair))
                 .chunkListener(chunk -> {
                     chunks.add(chunk.id());
                     mirror.markOutdated(chunk.id());
@@ -115,6 +117,7 @@ final class Volumes implements AutoCloseable {
     @Override
     public synchronized void close() throws IOException {
         keeper.close();
+        transport.close();
         table.close();
     }
 

@@ -34,7 +34,7 @@ final class Waiter {
     /** The requests that wait for the keeper. The first one polls for all of them, and is woken by each reply. */
     private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
 
-    /** Whether a reply has come since the last poll began. */
+    /** Whether a reply has come since the last poll began, or that poll has done work. */
     private volatile boolean isPollDue;
 
     /** The thread that polls while no request waits. A lone request polls for itself, which saves two hand-offs. */
@@ -83,7 +83,12 @@ final class Waiter {
             throw new InterruptedIOException();
         }
         isPollDue = false;
-        return poller.poll();
+        final int work = poller.poll();
+        if (work > 0) {
+            // A poll may leave a step to the next one.
+            wake();
+        }
+        return work;
     }
 
     /**

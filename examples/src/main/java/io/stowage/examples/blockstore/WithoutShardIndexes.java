@@ -1,7 +1,8 @@
 package io.stowage.examples.blockstore;
 
+import io.stowage.client.keeper.RangeStorage;
+import io.stowage.client.keeper.SegmentRange;
 import io.stowage.client.keeper.SegmentRequest;
-import io.stowage.client.keeper.SegmentStorage;
 import io.stowage.client.keeper.StoredSegment;
 import java.io.IOException;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.List;
  * Shows the SDK only the generation of each {@link SegmentVersion}, because it also lists and deletes the shards. A store
  * with only replicas passes its storage to the SDK directly.
  */
-record WithoutShardIndexes(SegmentStorage storage) implements SegmentStorage {
+record WithoutShardIndexes(RangeStorage storage) implements RangeStorage {
     @Override
     public long generation(final SegmentRequest request) throws IOException {
         return SegmentVersion.unpack(storage.generation(request)).generation();
@@ -39,6 +40,11 @@ record WithoutShardIndexes(SegmentStorage storage) implements SegmentStorage {
     @Override
     public void write(final SegmentRequest request) throws IOException {
         storage.write(request);
+    }
+
+    @Override
+    public void writeRanges(final SegmentRequest request, final List<SegmentRange> ranges) throws IOException {
+        storage.writeRanges(request, ranges);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.stowage.faults.FreePorts;
 import io.stowage.server.session.Secrets;
 import io.stowage.server.session.SecretsFile;
 import io.stowage.server.standalone.StandaloneServer;
+import io.stowage.store.tcp.TcpTransport;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -49,6 +50,7 @@ final class LocalStore implements AutoCloseable {
     final int port = FreePorts.inARow(10) + 1;
 
     private final StandaloneServer server;
+    private final TcpTransport transport = TcpTransport.insecure();
     private final List<StorageDaemon> daemons = new ArrayList<>();
     private final List<Future<?>> daemonLoops = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -107,10 +109,8 @@ final class LocalStore implements AutoCloseable {
 
     /** Sends a request of the SDK for extent 1 to the first daemon. */
     CompletableFuture<SegmentReply> send(final Operation operation, final int manager, final FencingToken token) {
-        return new Daemons(manager, () -> {})
-                .send(
-                        chunk(1),
-                        new SegmentRequest(operation, manager, 1, Tier.CAPACITY, 1, token, 0, 0, 0, 0, new byte[0]));
+        return transport.send(
+                chunk(1), new SegmentRequest(operation, manager, 1, Tier.CAPACITY, 1, token, 0, 0, 0, 0, new byte[0]));
     }
 
     Chunk chunk(final int n) {
@@ -243,6 +243,7 @@ final class LocalStore implements AutoCloseable {
         threads.close();
         CloseHelper.close(volumes);
         CloseHelper.closeAll(daemons);
+        transport.close();
         server.close();
     }
 }

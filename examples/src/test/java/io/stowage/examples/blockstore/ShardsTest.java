@@ -107,7 +107,7 @@ class ShardsTest {
                 store.send(Operation.FENCE, 1, FencingToken.NONE).join().epoch();
         try (SqliteExtentTable table = SqliteExtentTable.openExisting(store.table())) {
             return new Copier(
-                    new Daemons(1, () -> {}),
+                    new Daemons(1),
                     new FencingToken(epoch + 1, 1),
                     Objects.requireNonNull(table.extent(id)),
                     List.of(store.chunk(1)),

@@ -65,7 +65,7 @@ class StorageDaemonTest {
                         .isEqualTo(HttpURLConnection.HTTP_PRECON_FAILED);
             }
 
-            try (Socket frozen = new Socket(InetAddress.getLoopbackAddress(), store.port)) {
+            try (Socket frozen = new Socket(InetAddress.getLoopbackAddress(), StorageDaemon.httpPort(store.port))) {
                 frozen.getOutputStream()
                         .write(
                                 Http.text(
@@ -155,7 +155,7 @@ class StorageDaemonTest {
     }
 
     private static HttpRequest.Builder segment(final LocalStore store) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + store.port + "/1/2/1"))
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + StorageDaemon.httpPort(store.port) + "/1/2/1"))
                 .header("Epoch", "5");
     }
 

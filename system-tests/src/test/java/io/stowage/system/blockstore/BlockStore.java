@@ -271,6 +271,13 @@ public final class BlockStore implements AutoCloseable {
                 .environment("BLOCKSTORE_PORT", String.valueOf(nbdPort()))
                 .environment("BLOCKSTORE_CHANNEL", channel)
                 .environment("BLOCKSTORE_CA", ca.toString())
+                .environment(
+                        "BLOCKSTORE_CLIENTS",
+                        javaOptions.stream()
+                                .filter(option -> option.startsWith("-Dclients="))
+                                .map(option -> option.split("=", 2)[1])
+                                .findAny()
+                                .orElse(""))
                 .environment("JAVA_TOOL_OPTIONS", "-Dorg.sqlite.tmpdir=" + root);
     }
 

@@ -4,6 +4,7 @@ import io.stowage.faults.Authority;
 import io.stowage.faults.FreePorts;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,9 @@ record TlsCluster(MemberFleet fleet, String channel, Path ca) implements AutoClo
     BlockStore blockStore(final Path root, final String diskSize, final String... javaOptions) {
         final List<String> options = new ArrayList<>(List.of(javaOptions));
         options.add("-DtlsCa=" + ca);
+        if (Files.exists(fleet.root().resolve("clients/agent/client.crt"))) {
+            options.add("-Dclients=" + fleet.root().resolve("clients"));
+        }
         return new BlockStore(root, fleet.root(), channel, channel, diskSize, options);
     }
 
