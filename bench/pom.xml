@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>io.stowage</groupId>
+      <artifactId>stowage-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.stowage</groupId>
       <artifactId>stowage-memory-table</artifactId>
     </dependency>
     <dependency>

@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
             MicroCommand.class,
             LoadCommand.class,
             KeeperCommand.class,
+            ReplicasCommand.class,
             EnduranceCommand.class,
             PlacementCommand.class,
             RecoverCommand.class,

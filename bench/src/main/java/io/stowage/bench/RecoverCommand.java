@@ -1,11 +1,8 @@
 package io.stowage.bench;
 
 import io.stowage.bench.recover.RecoverBenchmark;
-import io.stowage.bench.recover.RecoverChart;
 import io.stowage.bench.recover.RecoverReport;
 import java.io.PrintStream;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,21 +25,12 @@ final class RecoverCommand extends BenchmarkCommand<RecoverReport> {
     @Option(
             names = "--ems",
             defaultValue = "64",
-            description = "Extent managers among which the extents are divided (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Extent managers that share the extents in the runs with several (default: ${DEFAULT-VALUE}).")
     private int extentManagers;
-
-    @Option(names = "--charts", paramLabel = "DIR", description = "Write an SVG chart here.")
-    private @Nullable Path charts;
 
     @Override
     RecoverReport measure(final PrintStream progress) {
         return RecoverBenchmark.run(quick, quick ? 1 : seeds, extentManagers, progress);
-    }
-
-    @Override
-    void afterPrinting(final RecoverReport report) {
-        if (charts != null) {
-            RecoverChart.write(report, charts);
-        }
     }
 }

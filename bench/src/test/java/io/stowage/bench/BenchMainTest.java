@@ -16,7 +16,7 @@ class BenchMainTest {
         assertThat(program.status()).isEqualTo(2);
         assertThat(program.err())
                 .isEqualToIgnoringNewLines(
-                        "stowage: name a benchmark: peers, micro, load, keeper, endurance, placement, recover, rebalance, may-stop, table-rebuild, journal, replay, agent, fleet, failover, latency, commands (try 'stowage bench --help')");
+                        "stowage: name a benchmark: peers, micro, load, keeper, replicas, endurance, placement, recover, rebalance, may-stop, table-rebuild, journal, replay, agent, fleet, failover, latency, commands (try 'stowage bench --help')");
     }
 
     @Test

@@ -35,7 +35,7 @@ class RecoverSmokeTest {
         switch (run.get("setup").asString()) {
             case "tutorial" ->
                 assertThat(run.get("timeouts").asInt()).as(run.toString()).isZero();
-            case "default" ->
+            case "own-default" ->
                 assertThat(run.get("mostCopies").asInt())
                         .as(run.toString())
                         .isEqualTo(16 * run.get("keepers").asInt());

@@ -37,7 +37,6 @@ public final class HeadlineBenchmark {
     private static final Map<String, Integer> PREFETCHING_TARGETS = Map.of("hdfs", 50, "ozone", 4);
 
     private static final int CLIENTS = 8;
-    private static final int EXTENT_MANAGERS = 64;
     private static final long SEED = 5707;
 
     private final Size size;
@@ -218,8 +217,7 @@ public final class HeadlineBenchmark {
     private Row rebuild() {
         progress.println("bench: rebuilding a lost rack");
         final Row row = new Row("time to rebuild a lost rack / shortest possible", 2, new LinkedHashMap<>());
-        RecoverBenchmark.lostRack(size == Size.QUICK, size.rebuilds, EXTENT_MANAGERS)
-                .forEach((system, time) -> add(row, system, time));
+        RecoverBenchmark.lostRack(size == Size.QUICK, size.rebuilds).forEach((system, time) -> add(row, system, time));
         return row;
     }
 

@@ -1,61 +1,57 @@
 package io.stowage.bench.recover;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
 
-/** Runs the copies of one rebuild on a cluster's devices, and measures them. Stowage and the models share this class. */
+/** Measures the copies of one rebuild. Stowage and the models share this class. */
 final class Copies {
     private static final double MS_PER_SECOND = 1_000;
 
+    /** A copy that has not ended. */
+    @SuppressWarnings("ArrayRecordComponent") // Nothing compares it.
+    record Running(int[] sources, int destination, long startMs) {}
+
     private final Loss loss;
-    private final Bandwidth bandwidth;
-    private final Devices devices;
+    private final LongSupplier clockMs;
     private final int[] copiesByChunk;
     private final int[] missingByExtent;
     private int missing;
-    private long lossMs;
+    private long lossMs = -1;
     private long lastAtRiskMs;
     private int mostSlots;
+    private int running;
     private int mostCopies;
     private long longestMs;
     private int timeouts;
 
-    Copies(final Loss loss, final Bandwidth bandwidth) {
+    Copies(final Loss loss, final LongSupplier clockMs) {
         this.loss = loss;
-        this.bandwidth = bandwidth;
-        devices = new Devices(loss.scenario());
+        this.clockMs = clockMs;
         copiesByChunk = new int[loss.scenario().chunks()];
         missingByExtent = loss.extents().stream().mapToInt(Loss.Extent::missing).toArray();
         missing = loss.copies();
     }
 
-    List<Bandwidth.Device> links() {
-        return devices.links();
-    }
-
     /** Starts the clock of the rebuild. */
     void onLoss() {
-        lossMs = bandwidth.nowMs();
+        lossMs = clockMs.getAsLong();
         lastAtRiskMs = lossMs;
     }
 
-    /** Starts to copy a segment of the extent with the given index in the loss. */
-    void start(
-            final int extent,
-            final int[] sources,
-            final int destination,
-            final Devices.@Nullable Card relay,
-            final long timeoutMs,
-            final Bandwidth.Listener listener) {
+    boolean hasBegun() {
+        return lossMs >= 0;
+    }
+
+    Running onStarted(final int[] sources, final int destination) {
         count(sources, destination, 1);
-        final long bytes = loss.extents().get(extent).bytes();
-        bandwidth.start(devices.path(sources, destination, relay), bytes, timeoutMs, (isComplete, durationMs) -> {
-            count(sources, destination, -1);
-            longestMs = Math.max(longestMs, durationMs);
-            timeouts += isComplete ? 0 : 1;
-            listener.onEnd(isComplete, durationMs);
-        });
-        mostCopies = Math.max(mostCopies, bandwidth.runningCount());
+        mostCopies = Math.max(mostCopies, ++running);
+        return new Running(sources, destination, clockMs.getAsLong());
+    }
+
+    void onEnded(final Running copy, final boolean isComplete) {
+        count(copy.sources, copy.destination, -1);
+        running--;
+        longestMs = Math.max(longestMs, clockMs.getAsLong() - copy.startMs);
+        timeouts += isComplete ? 0 : 1;
     }
 
     private void count(final int[] sources, final int destination, final int delta) {
@@ -74,7 +70,7 @@ final class Copies {
     void onRebuilt(final int extent) {
         final Loss.Extent degraded = loss.extents().get(extent);
         if (loss.isAtRisk(degraded) && missingByExtent[extent] == degraded.missing()) {
-            lastAtRiskMs = bandwidth.nowMs();
+            lastAtRiskMs = clockMs.getAsLong();
         }
         missingByExtent[extent]--;
         missing--;
@@ -87,7 +83,7 @@ final class Copies {
 
     Outcome outcome(final double peakBytesPerSecond) {
         return new Outcome(
-                (bandwidth.nowMs() - lossMs) / MS_PER_SECOND,
+                (clockMs.getAsLong() - lossMs) / MS_PER_SECOND,
                 (lastAtRiskMs - lossMs) / MS_PER_SECOND,
                 mostSlots,
                 mostCopies,

@@ -3,7 +3,8 @@ package io.stowage.bench.recover;
 /** The speed of every disk and network card of a simulated cluster. */
 enum Hardware {
     HARD_DISKS(200e6, 10_000),
-    NVME(2_000e6, 100_000);
+    NVME(2_000e6, 100_000),
+    SLOW_LINKS(2_000e6, 1_000);
 
     private final double diskBytesPerSecond;
     private final int linkMegabits;

@@ -29,6 +29,7 @@ final class PeerRun {
     private final PeerRule rule;
     private final SplittableRandom random;
     private final Bandwidth bandwidth;
+    private final WholeCopies streams;
     private final Copies copies;
     private final int[] sending;
     private final int[] receiving;
@@ -40,7 +41,9 @@ final class PeerRun {
         scenario = loss.scenario();
         random = new SplittableRandom(seed);
         bandwidth = new Bandwidth(random.nextLong());
-        copies = new Copies(loss, bandwidth);
+        streams = new WholeCopies(loss, Setup.Route.DIRECT, bandwidth);
+        copies = streams.copies();
+        copies.onLoss();
         sending = new int[scenario.chunks()];
         receiving = new int[scenario.chunks()];
         waitingAtSender = queues(scenario.chunks());
@@ -117,7 +120,7 @@ final class PeerRun {
         while (!waiting.isEmpty() && receiving[destination] < rule.receiveLimit()) {
             final Candidate copy = waiting.remove();
             receiving[destination]++;
-            copies.start(
+            streams.start(
                     copy.task.extent,
                     new int[] {copy.source},
                     destination,

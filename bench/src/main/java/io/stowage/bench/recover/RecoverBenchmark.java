@@ -56,38 +56,41 @@ public final class RecoverBenchmark {
             progress.println(each.name() + ": " + each.description());
             results.add(new RecoverBenchmark(isQuick ? each.scaledDown() : each, seeds).all(isQuick, extentManagers));
         }
-        return new RecoverReport(extentManagers, results);
+        progress.println("users during the loss of " + Scenario.WITH_USERS.description());
+        final Loss loss = Loss.of(isQuick ? Scenario.WITH_USERS.scaledDown() : Scenario.WITH_USERS, LOSS_SEED);
+        return new RecoverReport(extentManagers, results, StowageRun.withUsers(loss, 0));
     }
 
     /** Returns each system's time to rebuild a lost rack, divided by the bound and averaged over {@code seeds} runs. */
-    public static Map<String, Double> lostRack(final boolean isQuick, final int seeds, final int extentManagers) {
+    public static Map<String, Double> lostRack(final boolean isQuick, final int seeds) {
         final Scenario first = Scenario.ALL.getFirst();
         final RecoverBenchmark benchmark = new RecoverBenchmark(isQuick ? first.scaledDown() : first, seeds);
-        return benchmark.relativeTimes(benchmark.systems(extentManagers));
+        return benchmark.relativeTimes(benchmark.systems());
     }
 
     private Result all(final boolean isQuick, final int keepers) {
         final Scenario scenario = loss.scenario();
-        final Map<String, Outcome> systems = systems(keepers);
+        final Map<String, Outcome> systems = systems();
         final Map<String, Double> atRisk = new LinkedHashMap<>();
         systems.forEach((name, outcome) -> atRisk.put(name, outcome.atRiskSeconds()));
-        final double withOne = stowage(Setup.tutorial(1)).seconds() / boundSeconds;
+        final double withSeveral = stowage(Setup.ownAdaptive(keepers)).seconds() / boundSeconds;
         final Double withMany = WITH_MANY_KEEPERS.contains(scenario.name()) && !isQuick
-                ? stowage(Setup.tutorial(MANY_KEEPERS)).seconds() / boundSeconds
+                ? stowage(Setup.ownAdaptive(MANY_KEEPERS)).seconds() / boundSeconds
                 : null;
         if (VARIED.contains(scenario.name())) {
             List.of(
-                            Setup.defaultLimit(1),
-                            Setup.defaultLimit(keepers),
-                            Setup.throughKeeper(1),
-                            Setup.throughKeeper(keepers))
+                            Setup.ownDefault(1),
+                            Setup.ownDefault(keepers),
+                            Setup.ownAdaptive(1),
+                            Setup.ownRelayed(1),
+                            Setup.ownRelayed(keepers))
                     .forEach(this::stowage);
         }
         final Long cap = CAPS.get(scenario.name());
         if (cap != null) {
             stowage(Setup.capped(1, Provision.THICK, cap));
-            stowage(Setup.capped(keepers, Provision.THICK, cap));
-            stowage(Setup.capped(keepers, Provision.THIN, cap));
+            stowage(Setup.capped(1, Provision.THIN, cap));
+            stowage(Setup.ownCapped(keepers, cap));
         }
         return new Result(
                 scenario.name(),
@@ -97,16 +100,16 @@ public final class RecoverBenchmark {
                 relativeTimes(systems),
                 atRisk,
                 TARGET,
-                withOne,
+                withSeveral,
                 withMany,
                 runs.stream().mapToInt(Run::mostSlots).max().orElseThrow(),
                 scenario.slots(),
                 runs);
     }
 
-    private Map<String, Outcome> systems(final int keepers) {
+    private Map<String, Outcome> systems() {
         final Map<String, Outcome> outcomes = new LinkedHashMap<>();
-        outcomes.put(OURS, stowage(Setup.tutorial(keepers)));
+        outcomes.put(OURS, stowage(loss.scenario().isReplicated() ? Setup.tutorial(1) : Setup.ownAdaptive(1)));
         // The other systems' erasure-coded rebuilds are not modelled.
         if (loss.scenario().isReplicated()) {
             for (final PeerRule rule : PeerRule.values()) {
@@ -144,7 +147,7 @@ public final class RecoverBenchmark {
         if (setup.isCapped()) {
             return LowerBound.seconds(stored, (double) setup.capBytesPerSecond());
         }
-        if (setup.route() == Setup.Route.DIRECT) {
+        if (setup.route() != Setup.Route.THROUGH_KEEPER) {
             return boundSeconds;
         }
         final double keeperLinks = setup.keepers() * loss.scenario().hardware().linkBytesPerSecond();

@@ -12,18 +12,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Results of the recovery benchmark, with one row per scenario.
  *
- * @param extentManagers the number of extent managers that shared the extents.
+ * @param extentManagers the number of extent managers that shared the extents in the runs with several.
  */
-public record RecoverReport(int extentManagers, List<Result> results) implements Report {
+public record RecoverReport(int extentManagers, List<Result> results, UnderLoad underLoad) implements Report {
+    /**
+     * The latency of users' requests, and the rebuild that competes with them.
+     *
+     * @param time the rebuild's time divided by the bound.
+     */
+    public record UnderLoad(double p99BeforeMs, double p99DuringMs, double slowestMs, double time) {}
+
     /**
      * The results of one scenario.
      *
      * @param copies the number of segments to rebuild.
      * @param boundSeconds the shortest time that the bandwidth allows.
-     * @param time each system's rebuild time divided by the bound. The other systems are models.
+     * @param time each system's rebuild time divided by the bound. Stowage has one keeper, and the other systems are models.
      * @param atRiskSeconds each system's time until no extent was without redundancy.
      * @param target the limit for Stowage's relative time.
-     * @param fewManagers Stowage's relative time with one extent manager.
+     * @param severalManagers Stowage's relative time with {@link #extentManagers}, which have a copier of their own.
      * @param manyManagers the same with 1,023, or null if not measured.
      * @param mostSlots the peak number of slots that Stowage used on a chunk.
      * @param slots the slot limit per chunk.
@@ -37,7 +44,7 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
             Map<String, Double> time,
             Map<String, Double> atRiskSeconds,
             double target,
-            double fewManagers,
+            double severalManagers,
             @Nullable Double manyManagers,
             int mostSlots,
             int slots,
@@ -46,8 +53,8 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
     /**
      * Stowage's result with one setup. The time is the mean of all seeds, and the peaks are the highest of any.
      *
-     * @param setup {@code tutorial}; {@code default} for keepers that run 16 copies; {@code relayed} for copies that
-     *     pass through the keeper's own link; or {@code capped} and {@code capped-thin} for runs with a cap.
+     * @param setup {@code tutorial}; {@code capped} and {@code capped-thin} for the same with a cap; or a name that
+     *     begins with {@code own-} for an application's own copier.
      * @param boundSeconds the shortest time that the bandwidth allows with this setup.
      * @param mostSlots the peak number of copies on a chunk.
      * @param mostCopies the peak number of copies in the cluster.
@@ -87,7 +94,7 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
     }
 
     private static boolean exceedsCap(final Run run) {
-        return run.setup.equals(Setup.CAPPED) && run.cap != null && run.cap.peakShare > 1;
+        return run.setup.endsWith(Setup.CAPPED) && run.cap != null && run.cap.peakShare > 1;
     }
 
     @Override
@@ -106,7 +113,7 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
                 .column("copies", Result::copies)
                 .column("bound, s", "%,.0f", Result::boundSeconds)
                 .column("stowage", each -> figure(each.time.get(ours), 3))
-                .column("1 keeper", "%.3f", Result::fewManagers)
+                .column("own copier, " + extentManagers + " keepers", "%.3f", Result::severalManagers)
                 .column("1,023 keepers", each -> figure(each.manyManagers, 3))
                 .column("target", "%.2f", Result::target)
                 .column("hdfs model", each -> figure(each.time.get("hdfs"), 3))
@@ -138,6 +145,11 @@ public record RecoverReport(int extentManagers, List<Result> results) implements
                 .column("period, s", each -> each.cap().periodSeconds)
                 .column("highest rate / cap", "%.3f", each -> each.cap().peakShare)
                 .column("mean rate / cap", "%.3f", each -> each.run.boundSeconds / each.run.seconds);
+        out.value("users' p99 on links of 1 Gb/s, before a rebuild", "%.2f ms", underLoad.p99BeforeMs);
+        out.value("the same, during it", "%.2f ms", underLoad.p99DuringMs);
+        out.value("their slowest request during it", "%.0f ms", underLoad.slowestMs);
+        out.atMost("users' p99, during / before", 3, underLoad.p99DuringMs / underLoad.p99BeforeMs, "");
+        out.atMost("that rebuild's time / bound", 1.5, underLoad.time, "");
         out.note("The other systems are models of their scheduling rules, with their default limits.");
     }
 

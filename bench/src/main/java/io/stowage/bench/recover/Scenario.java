@@ -19,6 +19,7 @@ record Scenario(
         Failure failure) {
     static final long SEGMENT_BYTES = 256L << 20;
 
+    private static final int MAX_QUICK_COPIES = 192;
     private static final Shape LARGE = new Shape(25, 20, 1);
     private static final Shape SMALL = new Shape(5, 20, 1);
     private static final Shape DENSE = new Shape(4, 1, 24);
@@ -45,6 +46,17 @@ record Scenario(
             sparse("EC8", "EC 8+3, one of 25 racks, 8 slots", LARGE, 300, 8, CODED, RACK),
             dense("F", "one of 4 nodes with 24 hard disks each", Hardware.HARD_DISKS, 500),
             dense("G", "one of 4 nodes with 24 NVMe disks each", Hardware.NVME, 1_000));
+
+    /** The scenario in which users read and write during the rebuild. */
+    static final Scenario WITH_USERS = new Scenario(
+            "U",
+            "one of 6 nodes with links of 1 Gb/s",
+            new Shape(6, 1, 1),
+            Hardware.SLOW_LINKS,
+            200,
+            32,
+            REPLICAS,
+            new Failure(1, 1));
 
     /** The size of a cluster. Each disk is one chunk. */
     record Shape(int racks, int nodesPerRack, int disksPerNode) {}
@@ -116,6 +128,11 @@ record Scenario(
     Scenario scaledDown() {
         final Shape smaller =
                 new Shape(Math.max(shape.racks / 2, width() + 1), Math.min(shape.nodesPerRack, 4), shape.disksPerNode);
-        return new Scenario(name, description, smaller, hardware, segmentsPerChunk / 20, slots, layout, failure);
+        // The SDK's copier makes 256 requests for each segment.
+        final int segments = Math.min(
+                segmentsPerChunk / 20,
+                MAX_QUICK_COPIES
+                        / Math.min(failure.racks * failure.chunksPerRack, smaller.nodesPerRack * smaller.disksPerNode));
+        return new Scenario(name, description, smaller, hardware, segments, slots, layout, failure);
     }
 }

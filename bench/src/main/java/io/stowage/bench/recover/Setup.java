@@ -26,34 +26,47 @@ record Setup(
     private static final int CAP_PERIOD_BASE_SECONDS = 75;
     private static final int CAP_PERIOD_COPIES = 50;
 
-    /** The way that a copy's data takes. */
+    /** What copies the data, and the way that it takes. */
     enum Route {
-        /** From daemon to daemon. */
+        /** The SDK's copier and flow control, from daemon to daemon. */
+        SDK,
+
+        /** The application's own copier, from daemon to daemon. */
         DIRECT,
 
-        /** Through the keeper's own machine, whose network card is as fast as that of a node. */
+        /** The application's own copier, through the keeper's machine, whose network card is as fast as that of a node. */
         THROUGH_KEEPER
     }
 
-    /** Returns the tutorial's settings, with direct copies of thick segments. */
+    /** Returns the tutorial's settings, which are the defaults of {@code Replicas}. */
     static Setup tutorial(final int keepers) {
+        return new Setup("tutorial", keepers, _ -> {}, Route.SDK, Provision.THICK, 0);
+    }
+
+    /** Returns a setup with the application's own copier, which erasure codes need. */
+    static Setup ownAdaptive(final int keepers) {
         return new Setup(
-                "tutorial", keepers, context -> context.adaptiveCopies(true), Route.DIRECT, Provision.THICK, 0);
+                "own-adaptive", keepers, context -> context.adaptiveCopies(true), Route.DIRECT, Provision.THICK, 0);
     }
 
-    /** Returns a setup whose keepers have the default limit of 16 copies. */
-    static Setup defaultLimit(final int keepers) {
-        return new Setup("default", keepers, _ -> {}, Route.DIRECT, Provision.THICK, 0);
+    /** Returns a setup with the application's own copier, and its default limit of 16 copies. */
+    static Setup ownDefault(final int keepers) {
+        return new Setup("own-default", keepers, _ -> {}, Route.DIRECT, Provision.THICK, 0);
     }
 
-    static Setup throughKeeper(final int keepers) {
-        return new Setup("relayed", keepers, tutorial(keepers).pace, Route.THROUGH_KEEPER, Provision.THICK, 0);
+    static Setup ownRelayed(final int keepers) {
+        return new Setup("own-relayed", keepers, ownAdaptive(keepers).pace, Route.THROUGH_KEEPER, Provision.THICK, 0);
     }
 
     /** Returns the tutorial's settings with a cap. The server also fails over when half of the segments are rebuilt. */
     static Setup capped(final int keepers, final Provision provision, final long capBytesPerSecond) {
         final String name = provision == Provision.THIN ? CAPPED + "-thin" : CAPPED;
-        return new Setup(name, keepers, tutorial(keepers).pace, Route.DIRECT, provision, capBytesPerSecond);
+        return new Setup(name, keepers, _ -> {}, Route.SDK, provision, capBytesPerSecond);
+    }
+
+    static Setup ownCapped(final int keepers, final long capBytesPerSecond) {
+        return new Setup(
+                "own-" + CAPPED, keepers, ownAdaptive(keepers).pace, Route.DIRECT, Provision.THICK, capBytesPerSecond);
     }
 
     boolean isCapped() {

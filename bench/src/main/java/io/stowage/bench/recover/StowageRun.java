@@ -13,11 +13,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates a rebuild with real keepers and the real engine. The keepers share the extents equally. A keeper is polled
- * whenever it has a message or a copy has ended, and periodically for its timers.
+ * whenever it has a message or a reply, and periodically for its timers.
  */
 final class StowageRun implements AutoCloseable {
     private static final long POLL_INTERVAL_MS = 250;
@@ -31,7 +32,7 @@ final class StowageRun implements AutoCloseable {
     private static final long FAILOVER_MS = 2_000;
     private static final long STALL_MS = TimeUnit.MINUTES.toMillis(30);
 
-    private final Bandwidth bandwidth;
+    private final DataPath path;
     private final Copies copies;
     private final SimulatedServer server;
     private final SimulatedChunks chunks;
@@ -44,10 +45,10 @@ final class StowageRun implements AutoCloseable {
 
     private @Nullable Throwable lastError;
 
-    private StowageRun(final Loss loss, final Setup setup, final long seed) {
+    private StowageRun(final Loss loss, final Setup setup, final DataPath path, final long seed) {
         final Scenario scenario = loss.scenario();
-        bandwidth = new Bandwidth(seed);
-        copies = new Copies(loss, bandwidth);
+        this.path = path;
+        copies = path.copies();
         final int managers = Math.min(setup.keepers() + 1, Limits.MAX_EXTENT_MANAGERS);
         final int rows = scenario.chunks() * managers;
         // As on a real server, the table of running copies has more rows than the slots need.
@@ -57,7 +58,7 @@ final class StowageRun implements AutoCloseable {
         final BenchFleet fleet = new BenchFleet(server.engine());
         fleet.configure(ConfigKey.REPOSITION_LIMIT_PER_CHUNK, scenario.slots());
         fleet.configure(ConfigKey.COPY_BYTES_PER_SECOND_PER_NODE, setup.capBytesPerSecond());
-        meter = setup.isCapped() ? new LinkMeter(copies.links(), setup.capPeriodSeconds()) : null;
+        meter = setup.isCapped() ? new LinkMeter(path.linkTotals(), setup.capPeriodSeconds()) : null;
         chunks = new SimulatedChunks(scenario, server);
         otherManager = new Sender(Role.EXTENT_MANAGER, managers, 1, BenchFleet.SESSION_ID);
         chunks.reportOtherExtents(loss, otherManager);
@@ -67,13 +68,49 @@ final class StowageRun implements AutoCloseable {
     }
 
     static Outcome of(final Loss loss, final Setup setup, final long seed) {
-        try (StowageRun run = new StowageRun(loss, setup, seed)) {
+        final DataPath path = setup.route() == Setup.Route.SDK
+                ? new SimulatedDaemons(loss)
+                : new WholeCopies(loss, setup.route(), new Bandwidth(seed));
+        try (StowageRun run = new StowageRun(loss, setup, path, seed)) {
+            run.start();
             return run.rebuild(setup.isCapped());
         }
     }
 
+    /** Runs one keeper with the tutorial's settings, and measures its users before and during the rebuild. */
+    static RecoverReport.UnderLoad withUsers(final Loss loss, final long seed) {
+        final SimulatedDaemons daemons = new SimulatedDaemons(loss);
+        try (StowageRun run = new StowageRun(loss, Setup.tutorial(1), daemons, seed)) {
+            run.start();
+            final Users users = new Users(
+                    daemons.timeline,
+                    run.keepers.getFirst().replicas(),
+                    loss.extents().size(),
+                    seed,
+                    () -> run.due.add(1));
+            // The first request to each extent takes a round trip more.
+            run.runFor(WARM_UP_MS);
+            final Histogram _ = users.takeLatencies();
+            run.runFor(WARM_UP_MS);
+            final Histogram before = users.takeLatencies();
+            final double seconds = run.rebuild(false).seconds();
+            final Histogram during = users.takeLatencies();
+            return new RecoverReport.UnderLoad(
+                    before.getValueAtPercentile(99) / 1e6,
+                    during.getValueAtPercentile(99) / 1e6,
+                    during.getMaxValue() / 1e6,
+                    seconds
+                            / LowerBound.seconds(
+                                    loss, loss.scenario().hardware().linkBytesPerSecond()));
+        }
+    }
+
+    private long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(path.nowNs());
+    }
+
     private ExtentKeeper connect(final Loss loss, final Setup setup, final int sender, final int keeperCount) {
-        final SimulatedStore store = new SimulatedStore(loss, setup, chunks, copies, () -> due.add(sender));
+        final SimulatedStore store = new SimulatedStore(loss, setup, chunks, copies);
         for (int extent = sender - 1; extent < loss.extents().size(); extent += keeperCount) {
             store.add(extent);
         }
@@ -83,18 +120,21 @@ final class StowageRun implements AutoCloseable {
                 .incarnation(1)
                 .reconnectDelayNs(1)
                 .maxReconnectDelayNs(1)
-                .nanoClock(() -> TimeUnit.MILLISECONDS.toNanos(bandwidth.nowMs()))
+                .nanoClock(path::nowNs)
                 .errorHandler(error -> lastError = error);
-        final ExtentKeeper.Context context = new ExtentKeeper.Context(session, store, store).withoutFencing();
+        final ExtentKeeper.Context context = path.context(session, store, () -> due.add(sender));
         setup.pace().accept(context);
         return ExtentKeeper.asyncConnect(context);
     }
 
-    private Outcome rebuild(final boolean failsOver) {
+    private void start() {
         runFor(WARM_UP_MS);
         if (!keepers.stream().allMatch(ExtentKeeper::isReady)) {
             throw failure("a keeper has not started");
         }
+    }
+
+    private Outcome rebuild(final boolean failsOver) {
         chunks.lose();
         copies.onLoss();
         pollDueKeepers();
@@ -109,18 +149,18 @@ final class StowageRun implements AutoCloseable {
     }
 
     private void runFor(final long ms) {
-        for (final long endMs = bandwidth.nowMs() + ms; bandwidth.nowMs() < endMs; ) {
+        for (final long endMs = nowMs() + ms; nowMs() < endMs; ) {
             step();
         }
     }
 
     private void runUntilMissing(final int segments) {
-        long progressMs = bandwidth.nowMs();
+        long progressMs = nowMs();
         for (int missing = copies.missing(); missing > segments; missing = copies.missing()) {
             step();
             if (copies.missing() < missing) {
-                progressMs = bandwidth.nowMs();
-            } else if (bandwidth.nowMs() - progressMs > STALL_MS) {
+                progressMs = nowMs();
+            } else if (nowMs() - progressMs > STALL_MS) {
                 throw failure("the rebuild has stalled with " + missing + " segments left");
             }
         }
@@ -132,15 +172,15 @@ final class StowageRun implements AutoCloseable {
                 : new BenchException(problem + "; the last error was: " + lastError, lastError);
     }
 
-    /** Advances to the end of the next copy or to the next periodic poll, and lets the server and the keepers react. */
+    /** Advances to the next event of the data path or the next periodic poll, and lets the server and the keepers react. */
     private void step() {
-        final long nextPollMs = (bandwidth.nowMs() / POLL_INTERVAL_MS + 1) * POLL_INTERVAL_MS;
-        bandwidth.advance(nextPollMs);
-        server.setTime(bandwidth.nowMs());
-        if (bandwidth.nowMs() % TICK_MS == 0) {
-            onSecond();
-        }
-        if (bandwidth.nowMs() == nextPollMs) {
+        final long nextPollMs = (nowMs() / POLL_INTERVAL_MS + 1) * POLL_INTERVAL_MS;
+        path.advance(TimeUnit.MILLISECONDS.toNanos(nextPollMs));
+        server.setTime(nowMs());
+        if (nowMs() == nextPollMs) {
+            if (nextPollMs % TICK_MS == 0) {
+                onSecond();
+            }
             for (int sender = 1; sender <= keepers.size(); sender++) {
                 due.add(sender);
             }
