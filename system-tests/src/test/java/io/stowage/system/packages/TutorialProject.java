@@ -76,8 +76,22 @@ public final class TutorialProject implements AutoCloseable {
 
     /** Stores a text, loses a disk, and reads the text again after the rebuild, a kill and the loss of the table. */
     public void run(final String launcher) throws Exception {
-        final int port = FreePorts.inARow(2);
-        final String channel = "aeron:udp?endpoint=localhost:" + port;
+        final int port = FreePorts.inARow(3);
+        final boolean hasClientDirectories = page.contains("stowage init");
+        if (hasClientDirectories) {
+            Subprocess.of(launcher)
+                    .arguments(line("stowage init").replaceFirst("stowage ", "").split(" ", -1))
+                    .in(directory)
+                    .withoutEnvironment("STOWAGE_.*")
+                    .runChecked();
+            for (final String part : List.of("", "clients/agent", "clients/extent-manager")) {
+                final Path file = directory.resolve("server", part, "stowage.conf");
+                Files.writeString(file, Files.readString(file).replace("localhost:5709", "localhost:" + (port + 2)));
+            }
+        }
+        // The programs of 0.8's tutorial take the server's channel as their first argument.
+        final List<String> channel = hasClientDirectories ? List.of() : List.of("aeron:udp?endpoint=localhost:" + port);
+        final List<String> datagrams = hasClientDirectories ? List.of() : List.of("datagram:localhost:" + (port + 1));
         start(
                 "server",
                 Subprocess.of(launcher, "serve", "--dir", "server", "--port", "" + port)
@@ -86,7 +100,7 @@ public final class TutorialProject implements AutoCloseable {
         // The daemons listen on TCP, where the first port of a block is its lock.
         final int dataPort = FreePorts.inARow(2) + 1;
         for (int disk = 1; disk <= 4; disk++) {
-            start("daemon-" + disk, java("Daemon", "datagram:localhost:" + (port + 1), "" + disk, "" + dataPort));
+            start("daemon-" + disk, java("Daemon", datagrams, "" + disk, "" + dataPort));
         }
         await("the disks are registered", () -> filesOnDisks("stowage-chunk").size() == 4);
 
@@ -119,7 +133,7 @@ public final class TutorialProject implements AutoCloseable {
         }
     }
 
-    private void recoverTable(final String channel, final String lostChunk) throws Exception {
+    private void recoverTable(final List<String> channel, final String lostChunk) throws Exception {
         Files.move(directory.resolve("table"), directory.resolve("lost-table"));
         assertThat(java("Main", channel, "refused").run().out()).contains("rebuild it from the disks");
         assertThat(java("Rebuild", channel).runChecked()).contains("found: 2", "did not answer: [" + lostChunk + ']');
@@ -139,12 +153,14 @@ public final class TutorialProject implements AutoCloseable {
     }
 
     /** Returns a call of the tutorial's shell function {@code run}. */
-    private Subprocess java(final String... arguments) {
+    private Subprocess java(final String main, final List<String> channel, final String... arguments) {
         return Subprocess.of(
                         "sh",
                         "-c",
                         line("run()").replace("{ java", "{ exec '" + Subprocess.JAVA + "'") + "; run \"$@\"",
                         "sh")
+                .arguments(main)
+                .arguments(channel.toArray(String[]::new))
                 .arguments(arguments)
                 .in(directory)
                 .timeoutSeconds(TIMEOUT_SECONDS);

@@ -36,6 +36,11 @@ class TutorialTest {
                 ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
 
         assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+        assertThat(Files.readAllLines(directory.resolve("src/main/java/Store.java"))
+                                .size()
+                        + Files.readAllLines(directory.resolve("src/main/java/Daemon.java"))
+                                .size())
+                .isLessThan(100);
         assertThat(directory.resolve("pom.xml"))
                 .content()
                 .contains(
