@@ -107,11 +107,12 @@ public final class RebuildWatch {
     }
 
     private boolean isStalled(final int em, final Observed seen, final long nowMs) {
-        if (seen.missing != missing(em) || seen.copies != running.countOf(em)) {
-            seen.missing = missing(em);
-            seen.copies = running.countOf(em);
+        // More copies are no progress: a keeper starts further ones beside those that hang.
+        if (seen.missing != missing(em) || seen.copies == 0 || running.countOf(em) < seen.copies) {
             seen.unchangedSinceMs = nowMs;
         }
+        seen.missing = missing(em);
+        seen.copies = running.countOf(em);
         return seen.missing > 0
                 && seen.copies > 0
                 && cluster.repositionMs() > 0
