@@ -189,6 +189,10 @@ public final class BlockStore implements AutoCloseable {
         return volumes;
     }
 
+    int daemonPort() {
+        return port + 3;
+    }
+
     int nbdPort() {
         return port + 1;
     }
@@ -242,7 +246,7 @@ public final class BlockStore implements AutoCloseable {
                 diskSize,
                 "node" + number,
                 address(number),
-                String.valueOf(port + 3),
+                String.valueOf(daemonPort()),
                 rack,
                 pool);
     }

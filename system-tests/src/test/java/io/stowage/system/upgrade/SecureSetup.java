@@ -2,12 +2,11 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpServer;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.codecs.wire.DurableFiles;
 import io.stowage.faults.FreePorts;
+import io.stowage.store.tcp.TcpTransport;
 import io.stowage.system.blockstore.BlockStore;
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
@@ -15,8 +14,6 @@ import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import java.io.File;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -47,7 +44,7 @@ final class SecureSetup implements AutoCloseable {
     private final Path scratch;
     private final Path agentDirectory;
     private final int agentPort = FreePorts.inARow(1);
-    private final HttpServer emptyDaemon;
+    private final TcpTransport emptyDaemon = TcpTransport.insecure();
     private @Nullable ServerProcess agent;
 
     SecureSetup(final MemberFleet fleet, final Path scratch) throws IOException {
@@ -55,15 +52,11 @@ final class SecureSetup implements AutoCloseable {
         this.scratch = scratch;
         this.agentDirectory = scratch.resolve("agent");
         // The keeper fences and lists every chunk, and reports a daemon that does not respond.
-        this.emptyDaemon = HttpServer.create(new InetSocketAddress(AGENT_IP, agentPort), 0, "/", exchange -> {
-            final Headers reply = exchange.getResponseHeaders();
-            reply.set("Status", SegmentReply.Status.OK.name());
-            reply.set("Epoch", exchange.getRequestHeaders().getFirst("Epoch"));
-            reply.set("Generation", "0");
-            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
-            exchange.close();
-        });
-        emptyDaemon.start();
+        emptyDaemon.listen(
+                AGENT_IP,
+                agentPort,
+                request ->
+                        new SegmentReply(SegmentReply.Status.OK, request.token().epoch(), 0, new byte[0], List.of()));
     }
 
     /** Upgrades the members to this build one at a time, followers first, and waits for the newest feature level. */
@@ -202,7 +195,7 @@ final class SecureSetup implements AutoCloseable {
 
     @Override
     public void close() {
-        emptyDaemon.stop(0);
+        emptyDaemon.close();
         CloseHelper.close(agent);
     }
 }
