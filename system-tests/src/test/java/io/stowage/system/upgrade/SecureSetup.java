@@ -2,6 +2,7 @@ package io.stowage.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.stowage.client.TlsFiles;
 import io.stowage.client.keeper.SegmentReply;
 import io.stowage.codecs.wire.DurableFiles;
@@ -14,6 +15,8 @@ import io.stowage.system.fixture.ServerProcess;
 import io.stowage.tools.Cli;
 import java.io.File;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -43,8 +46,9 @@ final class SecureSetup implements AutoCloseable {
     private final MemberFleet fleet;
     private final Path scratch;
     private final Path agentDirectory;
-    private final int agentPort = FreePorts.inARow(1);
+    private final int agentPort = FreePorts.inARow(2);
     private final TcpTransport emptyDaemon = TcpTransport.insecure();
+    private final HttpServer emptyCatalog;
     private @Nullable ServerProcess agent;
 
     SecureSetup(final MemberFleet fleet, final Path scratch) throws IOException {
@@ -57,6 +61,11 @@ final class SecureSetup implements AutoCloseable {
                 agentPort,
                 request ->
                         new SegmentReply(SegmentReply.Status.OK, request.token().epoch(), 0, new byte[0], List.of()));
+        emptyCatalog = HttpServer.create(new InetSocketAddress(AGENT_IP, agentPort + 1), 0, "/", exchange -> {
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+            exchange.close();
+        });
+        emptyCatalog.start();
     }
 
     /** Upgrades the members to this build one at a time, followers first, and waits for the newest feature level. */
@@ -196,6 +205,7 @@ final class SecureSetup implements AutoCloseable {
     @Override
     public void close() {
         emptyDaemon.close();
+        emptyCatalog.stop(0);
         CloseHelper.close(agent);
     }
 }
