@@ -194,7 +194,7 @@ class OperatorsWeekIT {
             assertThat(awaitFinding("MEMBER_SILENT", "no majority is left")
                             .get("hint")
                             .asString())
-                    .contains("'stowage cluster restore'");
+                    .contains("'stowage cluster restore --from BACKUP'");
             fleet.process(fleet.size() - 1).kill();
             Files.move(fleet.root(), old);
             final List<String> restore = new ArrayList<>(List.of("cluster", "restore", "--from", backup.toString()));
