@@ -12,6 +12,11 @@ import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509TrustManager;
+import io.netty.channel.Channel;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Future;
 
 /**
  * Verifies a peer by its CA and its role. Daemons have the certificates of clients, which name no host. Thread-safe.
@@ -20,18 +25,36 @@ final class Credentials {
     static final String MANAGER = "extent-manager";
     static final String DAEMON = "agent";
 
-    /** A new connection reads the files again after this time, so that certificates can be rotated without a restart. */
-    private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(10);
-
     private final TlsFiles files;
-    private SSLContext context;
-    private long readAtNs;
+    private final Thread reader;
+    private volatile SSLContext context;
 
-    Credentials(final TlsFiles files, final long nowNs) {
+    /**
+     * Reads the files now, and again after each interval, so that certificates can be rotated without a restart. That has
+     * its own thread, because a hung disk must not stop the connections.
+     */
+    Credentials(final TlsFiles files, final Duration interval) {
         this.files = files;
         require(MANAGER, DAEMON);
         context = files.read(ByRole::new);
-        readAtNs = nowNs;
+        reader = Thread.ofPlatform().daemon().name("stowage-transport-files").start(() -> readEvery(interval));
+    }
+
+    private void readEvery(final Duration interval) {
+        while (true) {
+            try {
+                Thread.sleep(interval);
+                context = files.read(ByRole::new);
+            } catch (final StowageException _) {
+                // The files may be half replaced. The previous ones serve until they expire.
+            } catch (final InterruptedException _) {
+                return;
+            }
+        }
+    }
+
+    void close() {
+        reader.interrupt();
     }
 
     /** Checks the own certificate. Otherwise only the peer would learn what is wrong with it. */
@@ -53,14 +76,14 @@ final class Credentials {
         }
     }
 
-    SslHandler forConnecting(final long nowNs) {
-        final SSLEngine engine = newEngine(nowNs);
+    SslHandler forConnecting() {
+        final SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(true);
         return handlerOf(engine);
     }
 
-    SslHandler forAccepting(final long nowNs) {
-        final SSLEngine engine = newEngine(nowNs);
+    SslHandler forAccepting() {
+        final SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(false);
         engine.setNeedClientAuth(true);
         return handlerOf(engine);
@@ -68,19 +91,20 @@ final class Credentials {
 
     private static SslHandler handlerOf(final SSLEngine engine) {
         engine.setEnabledProtocols(new String[] {TlsFiles.VERSION});
-        return new SslHandler(engine);
+        final SslHandler handler = new SslHandler(engine);
+        handler.handshakeFuture().addListener(handshake -> {
+            if (handshake.getNow() instanceof Channel channel) {
+                closeAtExpiry(channel, (X509Certificate) engine.getSession().getPeerCertificates()[0]);
+            }
+        });
+        return handler;
     }
 
-    private synchronized SSLEngine newEngine(final long nowNs) {
-        if (nowNs - readAtNs >= FRESH_NS) {
-            readAtNs = nowNs;
-            try {
-                context = files.read(ByRole::new);
-            } catch (final StowageException _) {
-                // The files may be half replaced. The previous ones serve until they expire.
-            }
-        }
-        return context.createSSLEngine();
+    /** TLS checks a certificate only in the handshake, and a busy connection would outlast it. */
+    private static void closeAtExpiry(final Channel channel, final X509Certificate peer) {
+        final long leftMs = Instant.now().until(peer.getNotAfter().toInstant(), ChronoUnit.MILLIS);
+        final Future<?> closing = channel.eventLoop().schedule(() -> channel.close(), leftMs, TimeUnit.MILLISECONDS);
+        channel.closeFuture().addListener(_ -> closing.cancel(false));
     }
 
     private record ByRole(X509TrustManager authority) implements X509TrustManager {

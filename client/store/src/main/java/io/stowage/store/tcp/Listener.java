@@ -58,7 +58,7 @@ final class Listener implements Closeable {
         }
         channels.add(channel);
         if (credentials != null) {
-            channel.pipeline().addLast(credentials.forAccepting(System.nanoTime()));
+            channel.pipeline().addLast(credentials.forAccepting());
         }
         Frames.addTo(channel.pipeline());
         // One read can hold a thousand small requests for much data each, so the pause must come between them.

@@ -32,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 
 /**
  * Carries requests to storage daemons over TCP, and is also the daemons' side. They copy from each other. Thread-safe.
@@ -51,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TcpTransport implements SegmentTransport, Closeable {
     private static final int MAX_THREADS = 4;
+    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(10);
     private static final int CONNECT_TIMEOUT_MS = 5_000;
 
     /** A daemon would otherwise keep a connection to every daemon from which it has ever copied. */
@@ -97,7 +99,7 @@ public final class TcpTransport implements SegmentTransport, Closeable {
                     clientDirectory + " lacks ca.crt or client.crt; name a directory that 'stowage init'"
                             + " has written under 'clients', or use TcpTransport.insecure() for a trial");
         }
-        return new TcpTransport(new Credentials(files, System.nanoTime()));
+        return new TcpTransport(new Credentials(files, RELOAD_INTERVAL));
     }
 
     /**
@@ -156,6 +158,9 @@ public final class TcpTransport implements SegmentTransport, Closeable {
         listeners.forEach(Listener::close);
         listeners.clear();
         loops.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+        if (credentials != null) {
+            credentials.close();
+        }
     }
 
     /** A daemon, with one connection at a time. Confined to its event loop. */
@@ -185,7 +190,7 @@ public final class TcpTransport implements SegmentTransport, Closeable {
                         @Override
                         protected void initChannel(final Channel channel) {
                             if (credentials != null) {
-                                channel.pipeline().addLast(credentials.forConnecting(System.nanoTime()));
+                                channel.pipeline().addLast(credentials.forConnecting());
                             }
                             Frames.addTo(channel.pipeline());
                             channel.pipeline().addLast(new IdleStateHandler(0, 0, IDLE_SECONDS), connection);

@@ -46,6 +46,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Tag;
+import java.time.Instant;
+import java.io.OutputStream;
+import java.nio.file.StandardCopyOption;
+import io.stowage.faults.Subprocess;
 
 @Timeout(120)
 class TcpTransportTest {
@@ -121,6 +126,37 @@ class TcpTransportTest {
 
         assertThat(served).isEmpty();
         assertThat(read(closeLater(TcpTransport.open(renewed))).join().status()).isEqualTo(Status.OK);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldServeNewConnectionsWhileTheCertificatesDiskHangs() throws Exception {
+        final Path directory = directory(authority, "agent");
+        closeLater(TcpTransport.open(directory)).listen(LOOPBACK, port, this::echo);
+        final Path certificate = directory.resolve("client.crt");
+        final Path pipe = directory.resolve("pipe");
+        Subprocess.of("mkfifo", pipe.toString()).runChecked();
+        Files.move(pipe, certificate, StandardCopyOption.ATOMIC_MOVE);
+
+        // Opening the pipe waits until the daemon reads it. That read then hangs until the pipe is closed.
+        try (OutputStream _ = Files.newOutputStream(certificate)) {
+            assertThat(read(open("extent-manager")).join().status()).isEqualTo(Status.OK);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldCloseAConnectionWhenItsCertificateExpires() throws IOException {
+        open("agent").listen(LOOPBACK, port, this::echo);
+        final Authority.Issued issued = authority.clientUntil(Instant.now().plusSeconds(10), "extent-manager");
+
+        try (Socket socket = new TlsFiles(authority.ca(), issued.certificate(), issued.key())
+                .read()
+                .getSocketFactory()
+                .createSocket(LOOPBACK, port)) {
+            socket.setSoTimeout(60_000);
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
     }
 
     @Test
