@@ -72,11 +72,7 @@ public final class ReplicasBenchmark {
     }
 
     private ReplicasReport run() throws IOException {
-        Child.run(COMMAND_SECONDS, command("init", "--tls-name=localhost"));
-        for (final String part : List.of("", "clients/agent", "clients/extent-manager")) {
-            final Path file = directory.resolve("server", part, "stowage.conf");
-            Files.writeString(file, Files.readString(file).replace("localhost:5709", "localhost:" + (port + 6)));
-        }
+        Child.run(COMMAND_SECONDS, command("init", "-Dtls.endpoint=localhost:" + (port + 6)));
         final Process server = new ProcessBuilder(command("serve", "--trial", "--port=" + (port + 4)))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("server.log").toFile())

@@ -81,13 +81,10 @@ public final class TutorialProject implements AutoCloseable {
         if (hasClientDirectories) {
             Subprocess.of(launcher)
                     .arguments(line("stowage init").replaceFirst("stowage ", "").split(" ", -1))
+                    .arguments("-Dtls.endpoint=localhost:" + (port + 2))
                     .in(directory)
                     .withoutEnvironment("STOWAGE_.*")
                     .runChecked();
-            for (final String part : List.of("", "clients/agent", "clients/extent-manager")) {
-                final Path file = directory.resolve("server", part, "stowage.conf");
-                Files.writeString(file, Files.readString(file).replace("localhost:5709", "localhost:" + (port + 2)));
-            }
         }
         // The programs of 0.8's tutorial take the server's channel as their first argument.
         final List<String> channel = hasClientDirectories ? List.of() : List.of("aeron:udp?endpoint=localhost:" + port);

@@ -92,6 +92,7 @@ public final class Init implements Runnable {
     @Override
     public void run() {
         tls.check();
+        final TlsEndpoint listener = givenListener();
         if (tls.isRenewal()) {
             renewCertificates();
             return;
@@ -122,7 +123,7 @@ public final class Init implements Runnable {
         refuseExisting(secrets);
         MachineSecrets.existing(path).forEach(Init::refuseExisting);
         final UUID cluster = clusterId == null ? UUID.randomUUID() : clusterId;
-        final TlsEndpoint endpoint = tls.isWanted() ? tls.ownEndpoint() : null;
+        final TlsEndpoint endpoint = tls.isWanted() ? tls.ownEndpoint(listener) : null;
         final TlsSetup setup = endpoint == null ? null : setup(path, cluster, List.of(endpoint));
         final Map<Key, String> values = accessSettings(setup != null);
         values.put(Key.SERVER_CLUSTER_ID, cluster.toString());
@@ -131,7 +132,10 @@ public final class Init implements Runnable {
         MachineSecrets.write(path, generated);
         if (setup != null && endpoint != null) {
             values.putAll(setup.settings(endpoint));
-            if (setup.isOwn() && !tls.hasNames()) {
+            if (listener != null) {
+                values.put(Key.TLS_ENDPOINT, listener.toString());
+            }
+            if (setup.isOwn() && !tls.hasNames() && (listener == null || TlsInitOptions.isEveryAddress(listener))) {
                 // The host name may not last, as in a container.
                 values.put(
                         Key.CLIENT_CONNECT, TlsSetup.connect(List.of(new TlsEndpoint("localhost", endpoint.port()))));
@@ -156,6 +160,17 @@ public final class Init implements Runnable {
         terminal.line("secrets        " + secrets + " (mode 600, for servers only; grants every role)");
         describeClients(terminal, path, setup, List.of(path));
         terminal.line("Start the server with: stowage serve --dir " + path);
+    }
+
+    /** Returns the listener that {@code -D} names. The clients' files and the certificate must match it. */
+    private @Nullable TlsEndpoint givenListener() {
+        final String given = Invocation.of(spec).overrides().get(Key.TLS_ENDPOINT.path());
+        if (given != null && (members != null || addSecrets || tls.isRenewal() || !tls.isWanted())) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "tls.endpoint is only for a new single server with TLS; a member listens one port below its base port");
+        }
+        return given == null ? null : TlsEndpoint.parse(given);
     }
 
     private TlsSetup setup(final Path path, final UUID cluster, final List<TlsEndpoint> endpoints) {

@@ -112,19 +112,26 @@ final class TlsInitOptions {
     }
 
     /**
-     * Returns the TLS endpoint of a standalone server: the first {@code --tls-name} or else this machine's host name,
-     * with the default port. If that name does not resolve, it is localhost.
+     * Returns where clients reach a standalone server. That is the first {@code --tls-name}, or else the listener's
+     * address, or else this machine's host name. If that name does not resolve, it is localhost.
      */
-    TlsEndpoint ownEndpoint() {
-        try {
-            return new TlsEndpoint(
-                    names.isEmpty()
-                            ? InetAddress.getLocalHost().getHostName()
-                            : names.getFirst().strip().replaceAll("^\\[|]$", ""),
-                    Protocol.DEFAULT_TLS_PORT);
-        } catch (final UnknownHostException e) {
-            return new TlsEndpoint("localhost", Protocol.DEFAULT_TLS_PORT);
+    TlsEndpoint ownEndpoint(final @Nullable TlsEndpoint listener) {
+        final int port = listener == null ? Protocol.DEFAULT_TLS_PORT : listener.port();
+        if (!names.isEmpty()) {
+            return new TlsEndpoint(names.getFirst().strip().replaceAll("^\\[|]$", ""), port);
         }
+        if (listener != null && !isEveryAddress(listener)) {
+            return listener;
+        }
+        try {
+            return new TlsEndpoint(InetAddress.getLocalHost().getHostName(), port);
+        } catch (final UnknownHostException e) {
+            return new TlsEndpoint("localhost", port);
+        }
+    }
+
+    static boolean isEveryAddress(final TlsEndpoint listener) {
+        return List.of("0.0.0.0", "::").contains(listener.host());
     }
 
     private int days() {

@@ -71,6 +71,17 @@ class InitTlsTest {
     }
 
     @Test
+    void shouldSendTheClientsToTheGivenListener() {
+        Cli.run("init", "--dir", root.toString(), "-Dtls.endpoint=10.0.0.7:6000").text();
+
+        assertThat(settings("").string(Key.TLS_ENDPOINT)).isEqualTo("10.0.0.7:6000");
+        assertThat(settings("").string(Key.CLIENT_CONNECT)).isEqualTo("tls:10.0.0.7:6000");
+        assertThat(settings("clients/agent").string(Key.CLIENT_CONNECT)).isEqualTo("tls:10.0.0.7:6000");
+        verify("ca.crt", "sslserver -verify_ip 10.0.0.7", "tls.crt");
+        assertThat(init("-Dtls.endpoint=10.0.0.7:6000").errorLine(ExitCode.USAGE)).contains("single server");
+    }
+
+    @Test
     void shouldRenewWithTheSameKeysAndNamesAndLeaveForeignCertificates() throws IOException {
         init("--days", "1").text();
         final X509Certificate before = certificate("member-1/tls.crt");
