@@ -51,6 +51,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongLongConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import io.stowage.engine.snapshot.FrozenState;
 
 /**
  * The deterministic state machine: the same log always produces the same state and replies, on any host.
@@ -385,11 +386,12 @@ public final class Engine implements AutoCloseable {
     }
 
     /**
-     * Writes a snapshot without its hashes, which reads the tables once instead of three times. The caller must protect
-     * it with a checksum of its own, and add the {@link #snapshotHashes} before it can be loaded.
+     * Returns the state at the current position, from which any thread can write a snapshot. That has no hashes, so the
+     * tables are read once instead of three times. The caller must protect it with a checksum of its own, and add the
+     * {@link #snapshotHashes} before it can be loaded.
      */
-    public void snapshotWithoutHashes(final SnapshotSink sink) {
-        new SnapshotTaker(false).take(tables, position, timestampMs, commandCount, sink);
+    public FrozenState freeze() {
+        return new FrozenState(tables, position, timestampMs, commandCount);
     }
 
     /** Passes the offset and value of each hash of an off-heap snapshot to the sink, and returns its state hash. */

@@ -16,6 +16,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.IntStream;
+import java.io.ByteArrayOutputStream;
+import io.stowage.engine.snapshot.FrozenState;
 
 /** Tests that replaying a log, from the start or from any snapshot, produces an identical state. */
 class DeterminismTest {
@@ -51,6 +54,42 @@ class DeterminismTest {
                 assertThat(fromSnapshot.commands()).isEqualTo(fixture.engine.commands());
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void shouldWriteAFrozenStateWhileCommandsChangeTheTables(final long seed) {
+        try (EngineFixture fixture = new EngineFixture()) {
+            final SplittableRandom random = new SplittableRandom(seed);
+            final long[] version = {0, 1, 1, 1};
+            final int[][] tables = new int[4][65];
+            for (int em = 1; em <= 3; em++) {
+                fixture.connectEm(em, 1);
+            }
+            final Runnable steps = () -> IntStream.range(0, 20).forEach(_ -> step(fixture, random, version, tables));
+            steps.run();
+            final byte[] expected = bytesOf(fixture.engine.freeze(), () -> {});
+            final FrozenState first = fixture.engine.freeze();
+            steps.run();
+            final byte[] expectedLater = bytesOf(fixture.engine.freeze(), () -> {});
+            final FrozenState overlapping = fixture.engine.freeze();
+
+            assertThat(bytesOf(first, steps)).isEqualTo(expected);
+            assertThat(bytesOf(overlapping, steps)).isEqualTo(expectedLater).isNotEqualTo(expected);
+        }
+    }
+
+    private static byte[] bytesOf(final FrozenState state, final Runnable betweenPieces) {
+        final ByteArrayOutputStream all = new ByteArrayOutputStream();
+        try (state) {
+            state.writeTo((buffer, offset, length) -> {
+                betweenPieces.run();
+                final byte[] piece = new byte[length];
+                buffer.getBytes(offset, piece);
+                all.writeBytes(piece);
+            });
+        }
+        return all.toByteArray();
     }
 
     /** The original engine's capacity equals its limits, and the history reaches the one that is low. */
@@ -187,7 +226,7 @@ class DeterminismTest {
             }
             case 3 -> {
                 version[em]++;
-                final Row[] rows = java.util.stream.IntStream.range(1, held.length)
+                final Row[] rows = IntStream.range(1, held.length)
                         .filter(chunk -> held[chunk] > 0)
                         .mapToObj(chunk ->
                                 new Row(chunk, Provision.THICK, held[chunk], held[chunk] * EngineFixture.EXTENT))

@@ -6,6 +6,7 @@ import io.stowage.engine.table.SnapshotSink;
 import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import java.util.function.Consumer;
 
 /** Writes a snapshot of the tables to a sink; see {@link SnapshotLayout}. */
 public final class SnapshotTaker {
@@ -24,6 +25,17 @@ public final class SnapshotTaker {
             final long timestampMs,
             final long commands,
             final SnapshotSink sink) {
+        take(tables, position, timestampMs, commands, sink, table -> table.writeTo(sink, tables.cluster.level()));
+    }
+
+    /** Passes the headers to the sink, and each table to {@code rows} where its bytes belong. */
+    void take(
+            final Tables tables,
+            final long position,
+            final long timestampMs,
+            final long commands,
+            final SnapshotSink sink,
+            final Consumer<RowTable> rows) {
         final int level = tables.cluster.level();
         final List<RowTable> saved = tables.savedAt(level);
         header.setMemory(0, SnapshotLayout.HEADER_LENGTH, (byte) 0);
@@ -43,7 +55,7 @@ public final class SnapshotTaker {
             header.putLong(
                     SnapshotLayout.TABLE_HASH_OFFSET, isHashed ? table.hash(0, level) : 0, ByteOrder.LITTLE_ENDIAN);
             sink.onBytes(header, 0, SnapshotLayout.TABLE_HEADER_LENGTH);
-            table.writeTo(sink, level);
+            rows.accept(table);
         }
     }
 }

@@ -36,6 +36,6 @@ public final class AuditClientTable extends RowTable {
 
     /** Points the decoder at the client of a session that the table {@link #has}. */
     public AuditClientDecoder get(final long sessionId, final AuditClientDecoder client) {
-        return client.wrap(buffer, offset(rowOf(sessionId)), BODY_LENGTH, AuditClientDecoder.SCHEMA_VERSION);
+        return client.wrap(bytes, offset(rowOf(sessionId)), BODY_LENGTH, AuditClientDecoder.SCHEMA_VERSION);
     }
 }

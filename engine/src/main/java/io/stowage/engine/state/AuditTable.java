@@ -87,7 +87,7 @@ public final class AuditTable extends RowTable {
     public int copy(final long index, final MutableDirectBuffer target) {
         int length = 0;
         for (long row = index; row < end() && position(row) == position(index); row++) {
-            target.putBytes(length, buffer, at(row) + Long.BYTES, PIECE_LENGTH);
+            target.putBytes(length, bytes, at(row) + Long.BYTES, PIECE_LENGTH);
             length += PIECE_LENGTH;
         }
         return length;

@@ -51,7 +51,7 @@ public final class DomainTable extends RowTable {
             final int row = byName.row(slot);
             if (level(row) == level
                     && parent(row) == parent
-                    && Names.equal(buffer, offset(row) + NAME, name, nameOffset)) {
+                    && Names.equal(bytes, offset(row) + NAME, name, nameOffset)) {
                 return row;
             }
             slot = byName.nextSlot(hash, slot);
@@ -69,7 +69,7 @@ public final class DomainTable extends RowTable {
             if (isUsed(row)
                     && level(row) == level
                     && parent(row) == parent
-                    && Names.areSimilar(buffer, offset(row) + NAME, name, nameOffset)) {
+                    && Names.areSimilar(bytes, offset(row) + NAME, name, nameOffset)) {
                 if (hasTrimmedName(row, name, nameOffset)) {
                     return row;
                 }
@@ -84,7 +84,7 @@ public final class DomainTable extends RowTable {
      * have.
      */
     public boolean hasTrimmedName(final int row, final DirectBuffer name, final int nameOffset) {
-        return Names.equalTrimmed(buffer, offset(row) + NAME, name, nameOffset);
+        return Names.equalTrimmed(bytes, offset(row) + NAME, name, nameOffset);
     }
 
     /** Returns the row of the domain with this ID, or {@link #NONE}. */
@@ -118,7 +118,7 @@ public final class DomainTable extends RowTable {
             final int nodes = nodes(domain) + delta;
             buffer.putInt(offset(domain) + NODES, nodes);
             if (nodes == 0) {
-                byName.remove(hash(level(domain), parent, buffer, offset(domain) + NAME), domain);
+                byName.remove(hash(level(domain), parent, bytes, offset(domain) + NAME), domain);
                 byId.remove(id(domain), domain);
                 count(domain, -1);
                 freeRow(domain);
@@ -135,7 +135,7 @@ public final class DomainTable extends RowTable {
         java.util.Arrays.fill(unknownByLevel, 0);
         for (int row = 0; row < highWater(); row++) {
             if (isUsed(row)) {
-                byName.add(hash(level(row), parent(row), buffer, offset(row) + NAME), row);
+                byName.add(hash(level(row), parent(row), bytes, offset(row) + NAME), row);
                 byId.add(id(row), row);
                 count(row, 1);
             }
@@ -187,20 +187,20 @@ public final class DomainTable extends RowTable {
     }
 
     public boolean hasName(final int row, final DefaultNames name) {
-        return name.isAt(buffer, offset(row) + NAME);
+        return name.isAt(bytes, offset(row) + NAME);
     }
 
     /** Returns whether the domain's name is of the same series as the default rack of old agents, such as rack-2. */
     public boolean isNamedLikeOldRack(final int row) {
-        return DefaultNames.OLD_RACK.hasStemAt(buffer, offset(row) + NAME);
+        return DefaultNames.OLD_RACK.hasStemAt(bytes, offset(row) + NAME);
     }
 
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
-        target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
+        target.putBytes(offset, bytes, offset(row) + NAME, Names.LENGTH);
     }
 
     public boolean hasName(final int row, final DirectBuffer name, final int nameOffset) {
-        return Names.equal(buffer, offset(row) + NAME, name, nameOffset);
+        return Names.equal(bytes, offset(row) + NAME, name, nameOffset);
     }
 
     private static long hash(final int level, final int parent, final DirectBuffer name, final int nameOffset) {

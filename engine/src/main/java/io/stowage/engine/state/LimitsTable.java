@@ -5,6 +5,7 @@ import io.stowage.codecs.LimitValuesEncoder;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
 import org.jspecify.annotations.Nullable;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Stores the limits that the log has set, if any, as one row in the layout of {@code LimitValues}. */
 public final class LimitsTable extends RowTable {
@@ -13,11 +14,13 @@ public final class LimitsTable extends RowTable {
     }
 
     public @Nullable LoggedLimits get() {
-        return LoggedLimits.decode(new LimitValuesDecoder().wrap(buffer, offset(0)), offset(count()));
+        return LoggedLimits.decode(new LimitValuesDecoder().wrap(bytes, offset(0)), offset(count()));
     }
 
     public void put(final LoggedLimits limits) {
+        final UnsafeBuffer row = new UnsafeBuffer(new byte[LimitValuesEncoder.ENCODED_LENGTH]);
+        limits.encode(new LimitValuesEncoder().wrap(row, 0));
         wipe();
-        limits.encode(new LimitValuesEncoder().wrap(buffer, offset(allocateRow())));
+        buffer.putBytes(offset(allocateRow()), row, 0, row.capacity());
     }
 }

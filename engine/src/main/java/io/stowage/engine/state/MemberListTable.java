@@ -36,11 +36,11 @@ public final class MemberListTable extends RowTable {
     }
 
     public void copyHost(final int row, final MutableDirectBuffer target, final int offset) {
-        target.putBytes(offset, buffer, offset(row) + HOST, HostText.LENGTH);
+        target.putBytes(offset, bytes, offset(row) + HOST, HostText.LENGTH);
     }
 
     public boolean hasHost(final int row, final DirectBuffer host, final int hostOffset) {
-        return HostText.equal(buffer, offset(row) + HOST, host, hostOffset);
+        return HostText.equal(bytes, offset(row) + HOST, host, hostOffset);
     }
 
     public void clear() {

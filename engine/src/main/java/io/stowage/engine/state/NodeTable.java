@@ -125,7 +125,7 @@ public final class NodeTable extends RowTable {
     }
 
     public boolean hasName(final int row, final DirectBuffer name, final int nameOffset) {
-        return Names.equal(buffer, offset(row) + NAME, name, nameOffset);
+        return Names.equal(bytes, offset(row) + NAME, name, nameOffset);
     }
 
     /**
@@ -149,7 +149,7 @@ public final class NodeTable extends RowTable {
      */
     public void keepNameAsFormer(final int row) {
         if (!hasFormerName(row)) {
-            formerName(row, buffer, offset(row) + NAME);
+            formerName(row, bytes, offset(row) + NAME);
         }
     }
 
@@ -298,7 +298,7 @@ public final class NodeTable extends RowTable {
     }
 
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
-        target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
+        target.putBytes(offset, bytes, offset(row) + NAME, Names.LENGTH);
     }
 
     private static long ipHash(final long high, final long low) {

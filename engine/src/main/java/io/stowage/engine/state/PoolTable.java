@@ -135,10 +135,10 @@ public final class PoolTable extends RowTable {
     public int findByName(final DirectBuffer name, final int nameOffset, final boolean trimsSpaces) {
         int alike = NONE;
         for (int row = highWater() - 1; row >= 0; row--) {
-            if (isUsed(row) && Names.equal(buffer, offset(row) + NAME, name, nameOffset)) {
+            if (isUsed(row) && Names.equal(bytes, offset(row) + NAME, name, nameOffset)) {
                 return row;
             }
-            if (trimsSpaces && isUsed(row) && Names.equalTrimmed(buffer, offset(row) + NAME, name, nameOffset)) {
+            if (trimsSpaces && isUsed(row) && Names.equalTrimmed(bytes, offset(row) + NAME, name, nameOffset)) {
                 alike = row;
             }
         }
@@ -148,7 +148,7 @@ public final class PoolTable extends RowTable {
     /** Returns the row of a pool whose name matches, ignoring spaces and letter case, or {@link #NONE}. */
     public int findSimilar(final DirectBuffer name, final int nameOffset) {
         for (int row = 0; row < highWater(); row++) {
-            if (isUsed(row) && Names.areSimilar(buffer, offset(row) + NAME, name, nameOffset)) {
+            if (isUsed(row) && Names.areSimilar(bytes, offset(row) + NAME, name, nameOffset)) {
                 return row;
             }
         }
@@ -276,6 +276,6 @@ public final class PoolTable extends RowTable {
     }
 
     public void copyName(final int row, final MutableDirectBuffer target, final int offset) {
-        target.putBytes(offset, buffer, offset(row) + NAME, Names.LENGTH);
+        target.putBytes(offset, bytes, offset(row) + NAME, Names.LENGTH);
     }
 }

@@ -23,7 +23,7 @@ public final class ReportedLocationTable extends RowTable {
 
     /** Returns whether a location is stored for a node. */
     public boolean has(final int node) {
-        return node < highWater() && !Names.isEmpty(buffer, offset(node));
+        return node < highWater() && !Names.isEmpty(bytes, offset(node));
     }
 
     /** Stores three consecutive names, of which the first must not be empty. */
@@ -36,7 +36,7 @@ public final class ReportedLocationTable extends RowTable {
 
     /** Copies the name at a {@link DomainTable} level. */
     public void copyName(final int node, final int level, final MutableDirectBuffer target, final int targetOffset) {
-        target.putBytes(targetOffset, buffer, offset(node) + level * Names.LENGTH, Names.LENGTH);
+        target.putBytes(targetOffset, bytes, offset(node) + level * Names.LENGTH, Names.LENGTH);
     }
 
     public void clearRow(final int node) {

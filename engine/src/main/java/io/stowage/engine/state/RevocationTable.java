@@ -51,7 +51,7 @@ public final class RevocationTable extends RowTable {
     }
 
     public void copySubject(final int row, final MutableDirectBuffer target, final int offset) {
-        target.putBytes(offset, buffer, offset(row) + SUBJECT, Names.LENGTH);
+        target.putBytes(offset, bytes, offset(row) + SUBJECT, Names.LENGTH);
     }
 
     /** Returns the row of a revocation, ignoring spaces and the case of ASCII letters, or {@link #NONE}. */
@@ -59,7 +59,7 @@ public final class RevocationTable extends RowTable {
         for (int row = 0; row < highWater(); row++) {
             if (isUsed(row)
                     && kind(row) == kind
-                    && Names.areSimilar(buffer, offset(row) + SUBJECT, subject, subjectOffset)) {
+                    && Names.areSimilar(bytes, offset(row) + SUBJECT, subject, subjectOffset)) {
                 return row;
             }
         }

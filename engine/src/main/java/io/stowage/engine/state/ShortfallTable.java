@@ -120,7 +120,7 @@ public final class ShortfallTable extends RowTable {
         byKey.remove(key(em(row), page(row)), row);
         if (row != last) {
             byKey.remove(key(em(last), page(last)), last);
-            buffer.putBytes(offset(row), buffer, offset(last), STRIDE);
+            buffer.putBytes(offset(row), bytes, offset(last), STRIDE);
             byKey.add(key(em(row), page(row)), row);
         }
         dropLast();

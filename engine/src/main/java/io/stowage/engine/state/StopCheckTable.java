@@ -79,7 +79,7 @@ public final class StopCheckTable extends RowTable {
     }
 
     public void copyHolder(final int check, final MutableDirectBuffer target, final int targetOffset) {
-        target.putBytes(targetOffset, buffer, offset(check) + HOLDER, Names.LENGTH);
+        target.putBytes(targetOffset, bytes, offset(check) + HOLDER, Names.LENGTH);
     }
 
     /** {@return the number of an unused check other than the lock, or {@link #NONE}} */

@@ -40,7 +40,7 @@ public final class StoredReplyTable extends RowTable {
             return false;
         }
         for (int done = 0; done < length; done += STRIDE) {
-            target.putBytes(done, buffer, offset(row(start + done / STRIDE)), Math.min(STRIDE, length - done));
+            target.putBytes(done, bytes, offset(row(start + done / STRIDE)), Math.min(STRIDE, length - done));
         }
         return true;
     }

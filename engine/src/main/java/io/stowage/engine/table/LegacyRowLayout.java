@@ -28,20 +28,26 @@ final class LegacyRowLayout extends Access<DirectBuffer> {
         return LongHashFunction.xx3(seed).hash(table, this, offset, length);
     }
 
-    void writeTo(final DirectBuffer table, final int rows, final SnapshotSink sink) {
-        sink.onBytes(table, 0, headerLength);
-        final UnsafeBuffer piece = new UnsafeBuffer(new byte[Math.max(PIECE_LENGTH, rowLength)]);
-        int filled = 0;
-        for (int row = 0; row < rows; row++) {
-            if (filled + rowLength > piece.capacity()) {
-                sink.onBytes(piece, 0, filled);
-                filled = 0;
+    /** Reads a table's bytes into the start of an array. */
+    @FunctionalInterface
+    interface Source {
+        void read(int index, byte[] target, int length);
+    }
+
+    /** Reads the table once, from front to back. This also works if the rows are as long as the live ones. */
+    void writeTo(final Source table, final int rows, final SnapshotSink sink) {
+        final int rowsInPiece = Math.clamp(rows, 1, Math.ceilDiv(PIECE_LENGTH, stride));
+        final byte[] piece = new byte[Math.max(headerLength, rowsInPiece * stride)];
+        final UnsafeBuffer view = new UnsafeBuffer(piece);
+        table.read(0, piece, headerLength);
+        sink.onBytes(view, 0, headerLength);
+        for (int first = 0; first < rows; first += rowsInPiece) {
+            final int count = Math.min(rowsInPiece, rows - first);
+            table.read(headerLength + first * stride, piece, count * stride);
+            for (int row = 1; row < count && rowLength < stride; row++) {
+                System.arraycopy(piece, row * stride, piece, row * rowLength, rowLength);
             }
-            piece.putBytes(filled, table, headerLength + row * stride, rowLength);
-            filled += rowLength;
-        }
-        if (filled > 0) {
-            sink.onBytes(piece, 0, filled);
+            sink.onBytes(view, 0, count * rowLength);
         }
     }
 
@@ -49,7 +55,7 @@ final class LegacyRowLayout extends Access<DirectBuffer> {
      * Copies a header and {@code rows} rows, saved in an older and shorter layout, into {@code table}. The table must
      * be zeroed, because fields added since are not written.
      */
-    void copy(final DirectBuffer source, final int offset, final int rows, final UnsafeBuffer table) {
+    void copy(final DirectBuffer source, final int offset, final int rows, final TableBuffer table) {
         table.putBytes(0, source, offset, headerLength);
         for (int row = 0; row < rows; row++) {
             table.putBytes(headerLength + row * stride, source, offset + headerLength + row * rowLength, rowLength);

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import net.openhft.hashing.LongHashFunction;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
  * The base class of all tables: fixed-length rows in off-heap memory, with a free list threaded through the unused
@@ -33,6 +34,9 @@ public abstract class RowTable {
 
     /** The memory of the table. */
     protected final TableBuffer buffer;
+
+    /** The same memory, for methods that read an Agrona buffer. */
+    protected final DirectBuffer bytes;
 
     private final String name;
     private final int[] rowLengths;
@@ -66,6 +70,7 @@ public abstract class RowTable {
         this.capacity = capacity;
         limit(capacity);
         this.buffer = memory.allocate(HEADER_LENGTH + (long) stride * capacity);
+        this.bytes = buffer.bytes();
     }
 
     /** Returns the table's name, for messages and usage reports. */
@@ -190,17 +195,29 @@ public abstract class RowTable {
      */
     public final long hash(final long seed, final int level, final int offset, final int length) {
         return rowLength(level) == stride
-                ? LongHashFunction.xx3(seed).hashMemory(buffer.addressOffset() + offset, length)
-                : legacyLayout(level).hash(buffer, offset, length, seed);
+                ? LongHashFunction.xx3(seed).hashMemory(bytes.addressOffset() + offset, length)
+                : legacyLayout(level).hash(bytes, offset, length, seed);
     }
 
     /** Writes the used bytes to a snapshot, in a feature level's layout. */
     public final void writeTo(final SnapshotSink sink, final int level) {
         if (rowLength(level) == stride) {
-            sink.onBytes(buffer, 0, usedLength(level));
+            sink.onBytes(bytes, 0, usedLength(level));
         } else {
-            legacyLayout(level).writeTo(buffer, highWater(), sink);
+            legacyLayout(level).writeTo((at, target, length) -> bytes.getBytes(at, target, 0, length), highWater(), sink);
         }
+    }
+
+    /** Returns the memory that {@link #freeze} may need. */
+    public final int liveLength() {
+        return offset(highWater());
+    }
+
+    /** Returns what writes the bytes as they are now to a snapshot. One other thread may call it, once. */
+    public final Consumer<SnapshotSink> freeze(final PageCopies copies, final int level) {
+        final FrozenBytes frozen = buffer.freeze(liveLength(), copies);
+        final int rows = highWater();
+        return sink -> legacyLayout(level).writeTo(frozen::read, rows, sink);
     }
 
     private int rowLength(final int level) {
@@ -231,7 +248,7 @@ public abstract class RowTable {
         int end = free.previousClearBit(highWater() - 1) + 1;
         int gap = free.nextSetBit(0);
         while (moves != null && gap != -1 && gap < end) {
-            buffer.putBytes(offset(gap), buffer, offset(end - 1), stride);
+            buffer.putBytes(offset(gap), bytes, offset(end - 1), stride);
             moves.moved(gap);
             free.clear(gap);
             gap = free.nextSetBit(gap);
@@ -266,7 +283,7 @@ public abstract class RowTable {
      */
     public final void copyFrom(final RowTable other) {
         final int newest = rowLengths.length;
-        copyFrom(other.buffer, 0, other.usedLength(newest), newest);
+        copyFrom(other.bytes, 0, other.usedLength(newest), newest);
     }
 
     /**

@@ -32,7 +32,7 @@ public final class TableMemory implements AutoCloseable {
         final MemorySegment segment = AnonymousPages.allocate(arena, length);
         segments.add(segment);
         allocatedBytes += length;
-        return new TableBuffer(segment.address(), (int) length);
+        return new TableBuffer(segment);
     }
 
     public long allocatedBytes() {

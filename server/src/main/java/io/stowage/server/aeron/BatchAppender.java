@@ -9,6 +9,7 @@ import io.stowage.server.relay.Batch;
 import io.stowage.server.relay.BatchLayout;
 import io.stowage.server.relay.RelayLink;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.DirectBuffer;
 
 /**
  * Appends the TLS listener's batches to the leader's log, as Aeron would append a client's messages. Their session is
@@ -34,19 +35,26 @@ final class BatchAppender {
         final long term = module.leadershipTermIdCounter().getPlain();
         for (Batch batch = link.oldestBatch(); batch != null; batch = link.oldestBatch()) {
             // A batch of an earlier term is dropped, because another leader may have acknowledged later commands.
-            if (batch.term() == term && !offer(module, log, batch)) {
+            if (batch.term() == term && offer(module, log, batch.length(), batch.buffer()) < 0) {
                 return;
             }
             link.removeOldestBatch();
         }
     }
 
-    private boolean offer(final ConsensusModule.Context module, final Publication log, final Batch batch) {
-        encoder.leadershipTermId(batch.term()).timestamp(module.clusterClock().time());
+    /** Appends a batch without records, and returns the position after it, or a negative number if the log is full. */
+    long appendEmpty(final ConsensusModule.Context module, final Publication log) {
+        return offer(module, log, 0, header);
+    }
+
+    private long offer(
+            final ConsensusModule.Context module, final Publication log, final int length, final DirectBuffer records) {
+        encoder.leadershipTermId(module.leadershipTermIdCounter().getPlain())
+                .timestamp(module.clusterClock().time());
         long result;
         do {
-            result = log.offer(header, 0, header.capacity(), batch.buffer(), 0, batch.length(), null);
+            result = log.offer(header, 0, header.capacity(), records, 0, length, null);
         } while (result == Publication.ADMIN_ACTION);
-        return result > 0;
+        return result;
     }
 }

@@ -97,6 +97,14 @@ public final class LeaderPacing {
         }
     }
 
+    /**
+     * Appends the entry at which all members take a snapshot: an empty batch. Returns the position after it, or a
+     * negative number if that is not possible now.
+     */
+    public long appendSnapshotEntry(final ConsensusModule.Context module) {
+        return log == null ? Publication.NOT_CONNECTED : batches.appendEmpty(module, log);
+    }
+
     /** Of several followers that catch up, the most advanced restores redundancy first. */
     private long catchUpPosition(final long nowNs) {
         long position = CatchUpThrottle.NONE;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import io.stowage.engine.snapshot.FrozenState;
 
 /**
  * Creates a snapshot by replaying the journal onto the newest existing one, in a separate engine. The server's main
@@ -83,28 +84,32 @@ public final class SnapshotMaker {
     }
 
     /**
-     * Publishes a snapshot of a member's running engine, without a replay. The engine's thread only copies its tables
-     * into the page cache; the calling thread waits for that, and then flushes the journal and the file.
+     * Publishes a snapshot of a member's running engine, without a replay. The engine's thread only freezes its
+     * state; the calling thread writes it, and then flushes the journal and the file.
      */
     public static Result copy(final Path home, final StorageStatus storage, final ReplayProgress progress) {
         final SnapshotStore store = new SnapshotStore(home);
         final CompletableFuture<Engine> request = new CompletableFuture<>();
+        final CompletableFuture<FrozenState> frozen = request.thenApply(Engine::freeze);
         try (SnapshotIntake file = new SnapshotIntake(home)) {
-            final CompletableFuture<Long> position = request.thenApply(engine -> {
-                engine.snapshotWithoutHashes(file::add);
-                return engine.position();
-            });
             storage.snapshotRequests.add(request);
-            while (!position.isDone()) {
+            while (!frozen.isDone()) {
                 progress.onProgress(0, 0, 0);
                 LockSupport.parkNanos(POLL_NS);
             }
-            final SnapshotFile copied = new SnapshotFile(store.file(position.join()), position.join(), file.length());
+            try (FrozenState state = frozen.join()) {
+                state.writeTo(file::add);
+            }
+            final long position = frozen.join().position();
+            final SnapshotFile copied = new SnapshotFile(store.file(position), position, file.length());
             JournalDurability.force(home, store.newestPosition());
             file.addHashes(request.join());
             final long stateHash = file.read(snapshot -> SnapshotCheck.stateHash(snapshot, 0));
             file.publish(copied.position());
             return new Result(copied, stateHash, 0, List.of());
+        } finally {
+            // The engine may still answer a request that was given up.
+            final var _ = frozen.thenAccept(FrozenState::close);
         }
     }
 

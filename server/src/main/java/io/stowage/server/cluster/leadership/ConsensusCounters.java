@@ -2,7 +2,6 @@ package io.stowage.server.cluster.leadership;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
-import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
@@ -10,6 +9,7 @@ import java.nio.MappedByteBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
+import io.stowage.server.aeron.SnapshotToggle;
 
 /**
  * Gives access to a consensus module's counters through a separate memory mapping. The module's own mapping is removed
@@ -72,8 +72,7 @@ final class ConsensusCounters {
         return code >= 0 && code <= ElectionState.CLOSED.code() ? ElectionState.get(code) : ElectionState.INIT;
     }
 
-    /** Requests a control action, such as a snapshot. Returns false if the module is busy with another. */
-    boolean toggle(final ClusterControl.ToggleState wanted) {
-        return wanted.toggle(control);
+    boolean requestSnapshot(final int featureLevel) {
+        return SnapshotToggle.request(control, featureLevel);
     }
 }

@@ -1,7 +1,6 @@
 package io.stowage.server.cluster.leadership;
 
 import io.aeron.Aeron;
-import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.stowage.server.lifecycle.ResourceStack;
@@ -134,10 +133,10 @@ public final class MemberCore implements AutoCloseable {
         return current == null ? 0 : current.snapshots();
     }
 
-    /** Requests a control action, such as a snapshot. Returns false if the consensus module is busy or not running. */
-    public boolean toggle(final ClusterControl.ToggleState action) {
+    /** Requests a snapshot on all members. Returns false if the consensus module is busy, or does not lead. */
+    public boolean requestSnapshot(final int featureLevel) {
         final ConsensusCounters current = counters;
-        return current != null && current.toggle(action);
+        return current != null && current.requestSnapshot(featureLevel);
     }
 
     @Override

@@ -49,7 +49,7 @@ public record LogFiles(Path directory) {
         return directory.resolve(LogCopy.CLUSTER);
     }
 
-    Path recordingLog() {
+    public Path recordingLog() {
         return cluster().resolve(RecordingLog.RECORDING_LOG_FILE_NAME);
     }
 

@@ -104,6 +104,8 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
         final long base = log.segmentBase(rule.logStart(oldest, log.end(), forSpace, needed));
         if (!kept.isEmpty() || !surplus.isEmpty()) {
             force(kept, log.recordingId());
+            // The newest snapshot may have been listed a moment ago.
+            recordings.force(1);
         }
 
         int removed = 0;

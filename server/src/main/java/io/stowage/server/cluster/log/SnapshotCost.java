@@ -24,6 +24,9 @@ public final class SnapshotCost {
     /** Keeps pauses below 2 % of the time, with a margin for the journal's snapshots. */
     private static final int SPACING_IN_PAUSES = 60;
 
+    /** Writing a snapshot takes a core, and shares the disk with the log. */
+    private static final int SPACING_IN_WRITES = 20;
+
     /** A snapshot takes about ten flushes, which may occupy the slowest disk for a tenth of the time. */
     private static final int SPACING_IN_FLUSHES = 100;
 
@@ -73,6 +76,15 @@ public final class SnapshotCost {
         isPaused = true;
     }
 
+    /** Reports the end of a snapshot that paused nobody. */
+    public void onBackgroundSnapshot(final long nowNs, final long durationNs) {
+        savedBytes.setRelease(0);
+        appliedNs.setRelease(0);
+        gapNs = 0;
+        writeNs = durationNs;
+        resumedNs = nowNs;
+    }
+
     /** Returns whether the log since the last snapshot is long enough for a new one to shorten a restart. */
     boolean isWorthwhile(final long grownBytes) {
         return unbatchedBytes(grownBytes) >= (appliedNs.get() >= REPLAY_WARM_NS ? MIN_BYTES : REPLAY_BYTES);
@@ -83,7 +95,7 @@ public final class SnapshotCost {
         // Under light load, most of the gap is idle time: count at most what a snapshot can plausibly take.
         final long pauseNs = Math.min(gapNs, 100_000_000 + 4 * writeNs + 20 * flushNs);
         final long spacingNs = Math.max(
-                SPACING_IN_PAUSES * pauseNs,
+                Math.max(SPACING_IN_PAUSES * pauseNs, SPACING_IN_WRITES * writeNs),
                 Math.max(SPACING_IN_FLUSHES * flushNs, SPACING_NS_PER_INDEX_BYTE * indexBytes));
         return isWorthwhile(grownBytes) && nowNs - resumedNs >= Math.min(spacingNs, MAX_SPACING_NS);
     }

@@ -15,6 +15,11 @@ import io.stowage.server.relay.RelayedClient;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.function.Consumer;
+import io.stowage.engine.snapshot.FrozenState;
+import io.stowage.engine.table.SnapshotSink;
 
 /** Serialises a member's client sessions and engine state into the frames of a cluster snapshot. */
 final class MemberSnapshotWriter {
@@ -34,7 +39,7 @@ final class MemberSnapshotWriter {
     private final UnsafeBuffer frame = new UnsafeBuffer(frameBytes);
     private final byte[] piece = new byte[PIECE_LENGTH];
     private final CRC32C checksum = new CRC32C();
-    private boolean isPacked;
+    private boolean isPacked = true;
     private long written;
     private long stateHash;
 
@@ -44,19 +49,43 @@ final class MemberSnapshotWriter {
 
     void write(final Engine engine, final ClusterSessions sessions) {
         isPacked = engine.level() >= FeatureLevel.V0_5;
-        if (sessions.lastAssignedId() != 0) {
-            send(BEGIN, BATCHED_FORMAT, engine.position(), sessions.lastAssignedId());
+        writeStart(engine.position(), sessions);
+        if (isPacked) {
+            try (FrozenState tables = engine.freeze()) {
+                writeTables(tables::writeTo);
+            }
         } else {
-            send(BEGIN, isPacked ? PACKED_FORMAT : FORMAT, engine.position(), 0);
+            writeTables(engine::snapshot);
+        }
+    }
+
+    /** Returns what writes the frames on another thread. It has the sessions as they are now. */
+    static Consumer<Sink> later(final FrozenState tables, final ClusterSessions sessions) {
+        final List<UnsafeBuffer> start = new ArrayList<>();
+        new MemberSnapshotWriter((frame, length) -> {
+                    start.add(new UnsafeBuffer(new byte[length]));
+                    start.getLast().putBytes(0, frame, 0, length);
+                })
+                .writeStart(tables.position(), sessions);
+        return sink -> {
+            start.forEach(frame -> sink.onFrame(frame, frame.capacity()));
+            new MemberSnapshotWriter(sink).writeTables(tables::writeTo);
+        };
+    }
+
+    private void writeStart(final long position, final ClusterSessions sessions) {
+        if (sessions.lastAssignedId() != 0) {
+            send(BEGIN, BATCHED_FORMAT, position, sessions.lastAssignedId());
+        } else {
+            send(BEGIN, isPacked ? PACKED_FORMAT : FORMAT, position, 0);
         }
         for (int i = 0; i < sessions.size(); i++) {
             writeSession(sessions.at(i));
         }
-        if (isPacked) {
-            engine.snapshotWithoutHashes(this::writePieces);
-        } else {
-            engine.snapshot(this::writePieces);
-        }
+    }
+
+    private void writeTables(final Consumer<SnapshotSink> tables) {
+        tables.accept(this::writePieces);
         send(END, 0, written, isPacked ? checksum.getValue() : stateHash);
     }
 

@@ -21,7 +21,7 @@ final class MemberSnapshots {
             final IdleStrategy idle,
             final Engine engine,
             final ClusterSessions sessions) {
-        new MemberSnapshotWriter((buffer, length) -> offer(publication, idle, buffer, length)).write(engine, sessions);
+        new MemberSnapshotWriter((buffer, length) -> offer(publication, idle::idle, buffer, length)).write(engine, sessions);
     }
 
     static void read(final Image image, final IdleStrategy idle, final MemberSnapshotReader reader) {
@@ -36,9 +36,9 @@ final class MemberSnapshots {
         }
     }
 
-    private static void offer(
+    static void offer(
             final ExclusivePublication publication,
-            final IdleStrategy idle,
+            final Runnable pause,
             final DirectBuffer buffer,
             final int length) {
         long result = publication.offer(buffer, 0, length);
@@ -49,7 +49,7 @@ final class MemberSnapshots {
                 throw new ServerException("the snapshot cannot be recorded (" + Publication.errorString(result)
                         + "); check the archive and its disk");
             }
-            idle.idle();
+            pause.run();
             result = publication.offer(buffer, 0, length);
         }
     }

@@ -38,6 +38,7 @@ import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import java.util.Map;
 
 /**
  * Runs the engine as a service of Aeron Cluster. Every member validates, journals and applies the log's entries
@@ -69,6 +70,7 @@ public final class StowageService implements ClusteredService {
     private final ClusterSessions sessions = new ClusterSessions();
     private final BatchEntries batches;
     private final TermLogger termLogger;
+    private final BackgroundSnapshots snapshots;
     private @Nullable Cluster cluster;
     private @Nullable ClusterReplies replies;
     private @Nullable EntryApplier entries;
@@ -86,11 +88,13 @@ public final class StowageService implements ClusteredService {
             final Engine engine,
             final MemberLimits limits,
             final MemberJournal journal,
+            final BackgroundSnapshots snapshots,
             final MemberHost host) {
         this.ctx = ctx;
         this.engine = engine;
         this.limits = limits;
         this.journal = journal;
+        this.snapshots = snapshots;
         this.disk = new MemberDisk(ctx, engine);
         this.upgrade = new FeatureLevelUpgrade(ctx.upgradePolicy(), journal.lock(), engine);
         this.host = host;
@@ -137,6 +141,7 @@ public final class StowageService implements ClusteredService {
             if (snapshotImage != null) {
                 load(snapshotImage);
                 termLogger.onSnapshot(termOfSnapshot(started));
+                snapshots.onLoaded(termOfSnapshot(started));
             }
             if (engine.isStarted()) {
                 rules().refreshLimits();
@@ -179,6 +184,7 @@ public final class StowageService implements ClusteredService {
         try {
             final Principal principal = principalOf(client);
             requireSameCluster(principal);
+            snapshots.onSessionOpen(client.id());
 
             if (principal.isStarted() && !engine.isStarted()) {
                 throw new ServerException(
@@ -217,6 +223,8 @@ public final class StowageService implements ClusteredService {
             replies().timestampMs(timestamp);
             if (session != null) {
                 requests().onFrame(session, timestamp, buffer, offset, length);
+            } else if (length == 0 && BatchEntries.isBatch(buffer, offset)) {
+                snapshots.request();
             } else if (engine.level() >= FeatureLevel.V0_7 && BatchEntries.isBatch(buffer, offset)) {
                 onBatch(timestamp, buffer, offset, length);
             } else {
@@ -224,6 +232,7 @@ public final class StowageService implements ClusteredService {
             }
             replies().closeMarkedSessions();
             logPages.onEntry(timestamp, buffer, header);
+            beginSnapshotIfDue(timestamp);
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
         } finally {
@@ -242,6 +251,7 @@ public final class StowageService implements ClusteredService {
                 closeRefusedSessions(timestamp);
                 replies().closeMarkedSessions();
                 replies().tick();
+                beginSnapshotIfDue(timestamp);
             }
         } catch (final RuntimeException | Error e) {
             throw failure.stop(e);
@@ -298,6 +308,7 @@ public final class StowageService implements ClusteredService {
             }
             progress.leader(leaderMemberId, leadershipTermId);
             termLogger.onTerm(leaderMemberId, leadershipTermId, logPosition);
+            snapshots.onTerm(leadershipTermId);
             coordinator().beginTerm(leadershipTermId, logPosition);
             batches.closeAll(timestamp);
             if (replies().isLeading()) {
@@ -314,7 +325,7 @@ public final class StowageService implements ClusteredService {
     }
 
     /**
-     * Writes the member's state to a cluster snapshot. After an exception, Aeron Cluster reports it and discards the
+     * Writes the member's state while Aeron pauses the cluster, as it does below feature level 9. After an exception, Aeron Cluster reports it and discards the
      * snapshot; the state is unaffected. If the archive refuses the recording, Aeron Cluster terminates the member
      * before calling this.
      */
@@ -360,6 +371,7 @@ public final class StowageService implements ClusteredService {
         host.status().observe(engine);
         progress.logPosition(cluster().logPosition());
         termLogger.poll();
+        snapshots.work(nowNs);
         if (workCount > 0) {
             publishCounters();
         }
@@ -402,6 +414,18 @@ public final class StowageService implements ClusteredService {
         if (appliedAtNs - workedAtNs >= BACKGROUND_INTERVAL_NS) {
             backgroundWork(appliedAtNs);
             replies().wakeReceivers(ctx.media().wakeups());
+        }
+    }
+
+    private void beginSnapshotIfDue(final long timestamp) {
+        if (snapshots.isDue()) {
+            journal.commit();
+            // The exact deadline does not matter, because each term schedules the tick anew.
+            snapshots.begin(
+                    cluster(),
+                    engine,
+                    sessions,
+                    engine.isStarted() ? Map.of(TICK_TIMER, timestamp + ctx.tickIntervalMs()) : Map.of());
         }
     }
 

@@ -2,7 +2,6 @@ package io.stowage.server.cluster.start;
 
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
-import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ClusterMembership;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
@@ -80,6 +79,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.stowage.server.cluster.service.BackgroundSnapshots;
+import io.stowage.server.cluster.service.SnapshotListing;
 
 /**
  * Builds and starts a cluster member on a {@link Host}. Steps that can fail quickly come first: directory, media
@@ -375,20 +376,24 @@ public final class MemberAssembly implements AutoCloseable {
         final Aeron client = joined.keep(ServiceClient.connect(
                 ctx.media().aeronDirectoryName(), ctx.media().wakeups(), errors));
         contexts.deleteCoreMarkFiles();
+        final MemberHost own = Objects.requireNonNull(shared);
+        final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition, relay);
+        final SnapshotListing listing = new SnapshotListing(pacing);
+        final BackgroundSnapshots snapshots = joined.keep(new BackgroundSnapshots(ctx, own, listing, contexts::ownArchive));
         joined.keep(ClusteredServiceContainer.launch(contexts.container(
-                        client, new StowageService(ctx, engine, limits, journal, Objects.requireNonNull(shared)))
+                        client, new StowageService(ctx, engine, limits, journal, snapshots, own))
                 .threadFactory(coreThreads())
                 .errorHandler(host.storageErrors())
                 .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
         joined.keep(candidacy::onLeft);
-        final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition, relay);
         final Failover failover = joined.keep(new Failover(ctx, exitWatch, gate::abstains, contexts.timers()));
         final ConsensusModule launched = joined.keep(gate.launch(
                 contexts.consensus(limits.rulesHash(), () -> memberProgress.position() > 0, gate, relay)
                         .clusterTimeConsumerSupplier(module -> new CatchUpBackoff(module)
                                 .andThen(time -> failover.onCycle(module))
                                 .andThen(time -> pacing.onCycle(module, time))
+                                .andThen(time -> listing.onCycle(module))
                                 .andThen(time -> AeronContexts.allowLocalIngress(module))
                                 .andThen(time -> applyCandidacy(module, time))
                                 .andThen(gate.observer(module, () -> statuses.flushNs(ctx.memberId()))))
@@ -466,7 +471,7 @@ public final class MemberAssembly implements AutoCloseable {
     }
 
     public boolean takeSnapshot() {
-        return isLeader() && core.toggle(ClusterControl.ToggleState.SNAPSHOT);
+        return isLeader() && core.requestSnapshot(lock.mark().level());
     }
 
     @Nullable
