@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code stowage cluster snapshot}: makes all members take a snapshot at the same log position. */
+/** {@code stowage cluster snapshot}: makes all members take a snapshot. */
 @Command(
         name = "snapshot",
         description = {

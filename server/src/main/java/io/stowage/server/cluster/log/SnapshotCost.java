@@ -3,7 +3,7 @@ package io.stowage.server.cluster.log;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Weighs the replay that a snapshot would save against the pause that it would cause. The service thread reports
+ * Weighs the replay that a snapshot would save against what it would cost. The service thread reports
  * entries and snapshots, and any thread may ask whether one is due.
  */
 public final class SnapshotCost {

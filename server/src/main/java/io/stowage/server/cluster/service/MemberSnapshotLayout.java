@@ -13,7 +13,7 @@ package io.stowage.server.cluster.service;
  *  END      zero            length of the engine snapshot  state hash
  * </pre>
  *
- * <p>From feature level 5 on, the format is {@link #PACKED_FORMAT}, which shortens the pause. The engine's snapshot has
+ * <p>From feature level 5 on, the format is {@link #PACKED_FORMAT}, which is quicker to write. The engine's snapshot has
  * no hashes, and END holds its CRC-32C instead. Each payload is compressed by {@link ZeroPacking}; lengths, offsets and
  * the checksum refer to the unpacked bytes.
  *

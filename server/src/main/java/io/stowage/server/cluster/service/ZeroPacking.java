@@ -31,7 +31,7 @@ final class ZeroPacking {
         final int padded = BitUtil.align(length, GROUP_LENGTH);
         Arrays.fill(plain, length, padded, (byte) 0);
         Objects.checkFromIndexSize(offset, maxPackedLength(length), packed.length);
-        // Both ranges are now checked. This loop is most of the work for which clients wait.
+        // Both ranges are now checked. This loop is most of a snapshot's work.
         long to = BufferUtil.ARRAY_BASE_OFFSET + offset;
         for (int group = 0; group < padded; group += GROUP_LENGTH) {
             final long from = BufferUtil.ARRAY_BASE_OFFSET + group;

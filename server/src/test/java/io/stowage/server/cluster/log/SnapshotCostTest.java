@@ -79,6 +79,15 @@ class SnapshotCostTest {
                 .isTrue();
     }
 
+    @Test
+    void shouldSpaceBackgroundSnapshotsByTheirDuration() {
+        snapshot(300, 200);
+        cost.onBackgroundSnapshot(0, 100 * MS);
+
+        assertThat(cost.isDue(2_000 * MS - 1, 500 * MIB, 0, 0)).isFalse();
+        assertThat(cost.isDue(2_000 * MS, 500 * MIB, 0, 0)).isTrue();
+    }
+
     /** Reports a snapshot whose pause ends at time 0. */
     private void snapshot(final long gapMs, final long writeMs) {
         cost.onEntry(-gapMs * MS, 0);
