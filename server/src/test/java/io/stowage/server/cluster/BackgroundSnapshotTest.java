@@ -67,6 +67,8 @@ class BackgroundSnapshotTest {
     @Test
     void shouldRememberTheClosedSessionsOfALoadedSnapshot() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 1, Secrets.NONE).startAll()) {
+            cluster.client().open(TestCluster.CLUSTER).close();
+            restartWithoutOwnSessions(cluster);
             final long highest;
             try (RawClusterClient client = cluster.client().open(TestCluster.CLUSTER)) {
                 highest = client.sessionId();
