@@ -49,6 +49,10 @@ public final class IpAddresses {
 
     /** Returns a literal address, or null if the text is anything else, such as a host name. */
     public static @Nullable InetAddress literal(final String text) {
+        // Connecting clients ask in every poll, and the JDK builds two exceptions for a host name.
+        if (text.indexOf(':') < 0 && !text.isEmpty() && !Character.isDigit(text.charAt(0))) {
+            return null;
+        }
         try {
             return InetAddress.ofLiteral(text);
         } catch (final IllegalArgumentException _) {
