@@ -44,7 +44,6 @@ public final class Wakeups {
     private final Sleeper tls = new Sleeper();
     private final Sleeper datagrams = new Sleeper();
     private final Set<Long> ownClients = ConcurrentHashMap.newKeySet();
-    private volatile long temporaryClientId = Aeron.NULL_VALUE;
     private volatile Sleeper[] conductors = {};
     private volatile long activityNs = System.nanoTime();
     private volatile boolean isEnabled;
@@ -153,16 +152,8 @@ public final class Wakeups {
         ownClients.add(client.clientId());
     }
 
-    /**
-     * Like {@link #addOwnClient}, for a task that connects a new client each time. The driver lists a client for up to a
-     * second after it was closed, so it stays recorded until the next replaces it.
-     */
-    public void replaceTemporaryClient(final Aeron client) {
-        temporaryClientId = client.clientId();
-    }
-
     public boolean isOwnClient(final long clientId) {
-        return clientId == temporaryClientId || ownClients.contains(clientId);
+        return ownClients.contains(clientId);
     }
 
     /** Returns the idle strategy for a thread that has work only when the media driver sets up or removes something. */

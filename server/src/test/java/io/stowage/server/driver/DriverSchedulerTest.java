@@ -93,19 +93,6 @@ class DriverSchedulerTest {
     }
 
     @Test
-    void shouldNotPollForATemporaryClientOfTheMember() throws InterruptedException {
-        try (Aeron temporary = Aeron.connect(client())) {
-            wakeups.replaceTemporaryClient(temporary);
-            temporary.addSubscription("aeron:ipc", 1);
-
-            // The first run after the setup may come before the driver has looked at its clients.
-            for (int i = 0; i < 50; i++) {
-                await(() -> scheduler.runInline(0, SLEEP_NS / 5));
-            }
-        }
-    }
-
-    @Test
     void shouldSleepWhileNothingArrives() {
         int cycles = 0;
         final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);

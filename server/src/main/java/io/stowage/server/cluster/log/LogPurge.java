@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.function.LongSupplier;
 
 /**
  * Deletes from a member's archive what a restart does not need: old and unfinished snapshots, and the log before the
@@ -64,7 +65,7 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
     Outcome run(
             final AeronArchive archive,
             final RecordingLog recordings,
-            final long needed,
+            final LongSupplier needed,
             final long shortfallBytes,
             final boolean isStarting)
             throws IOException {
@@ -101,7 +102,10 @@ record LogPurge(Path directory, int keepSnapshots, long keepBytes) {
         final long first = log.segmentBase(log.start());
         final long forSpace = missing > 0 ? first + missing + log.segmentLength() - 1 : 0;
         final long dispensable = rule.logStart(oldest, log.end(), forSpace, UNBOUNDED);
-        final long base = log.segmentBase(rule.logStart(oldest, log.end(), forSpace, needed));
+        // Asking costs a new Aeron client, and most snapshots release no file.
+        final long base = log.segmentBase(dispensable) > first
+                ? log.segmentBase(rule.logStart(oldest, log.end(), forSpace, needed.getAsLong()))
+                : first;
         if (!kept.isEmpty() || !surplus.isEmpty()) {
             force(kept, log.recordingId());
             // The newest snapshot may have been listed a moment ago.

@@ -38,7 +38,7 @@ public final class LogRetention implements AutoCloseable {
     private static final int PASSES_PER_SEGMENT = 16;
 
     private final ClusterMemberContext ctx;
-    private final Supplier<AeronArchive.Context> archive;
+    private final OwnArchive archive;
     private final File clusterDirectory;
     private final DiskSpace disk;
     private final LogPurge purge;
@@ -55,14 +55,13 @@ public final class LogRetention implements AutoCloseable {
     /**
      * Creates the task without starting it.
      *
-     * @param archive supplies the settings for connecting to this member's archive.
      * @param snapshots supplies the number of snapshots that this member has taken.
      * @param isLeader whether this member is the leader, and so knows the followers' positions.
      */
     public LogRetention(
             final ClusterMemberContext ctx,
             final Host host,
-            final Supplier<AeronArchive.Context> archive,
+            final OwnArchive archive,
             final LongSupplier snapshots,
             final BooleanSupplier isLeader) {
         this.ctx = ctx;
@@ -86,7 +85,7 @@ public final class LogRetention implements AutoCloseable {
      */
     public void reclaimAtStart() {
         if (HostDirectory.hasClusterState(ctx.directory()) && disk.shortfallBytes() > 0) {
-            final LogPurge.Outcome outcome = purge(LogPurge.UNBOUNDED, disk.shortfallBytes(), true);
+            final LogPurge.Outcome outcome = purge(() -> LogPurge.UNBOUNDED, disk.shortfallBytes(), true);
             disk.reclaim();
             // The archive deletes files in the background.
             final long deadlineNs = System.nanoTime()
@@ -106,7 +105,7 @@ public final class LogRetention implements AutoCloseable {
     }
 
     private boolean isMostOfDiskLog() {
-        try (AeronArchive own = AeronArchive.connect(archive.get())) {
+        try (AeronArchive own = archive.connect()) {
             final RecordedLog log = RecordedLog.in(own);
             return log.end() - log.start() > ctx.directory().toFile().getTotalSpace() / 2;
         }
@@ -143,15 +142,14 @@ public final class LogRetention implements AutoCloseable {
         // Stays set if the pass throws.
         needsRetry = true;
         final LogPurge.Outcome outcome =
-                purge(disk.isNearlyFull() ? LogPurge.UNBOUNDED : needed.getAsLong(), shortfall, false);
+                purge(disk.isNearlyFull() ? () -> LogPurge.UNBOUNDED : needed, shortfall, false);
         needsRetry = outcome.isHeldBack() || shortfall > 0;
         snapshotWantedAfter = outcome.wantsSnapshot() ? taken : NEVER;
     }
 
-    private LogPurge.Outcome purge(final long neededPosition, final long shortfallBytes, final boolean isStarting) {
-        try (AeronArchive own = AeronArchive.connect(archive.get());
+    private LogPurge.Outcome purge(final LongSupplier neededPosition, final long shortfallBytes, final boolean isStarting) {
+        try (AeronArchive own = archive.connect();
                 RecordingLog recordings = new RecordingLog(clusterDirectory, false)) {
-            ctx.media().wakeups().replaceTemporaryClient(own.context().aeron());
             final LogPurge.Outcome outcome = purge.run(own, recordings, neededPosition, shortfallBytes, isStarting);
             disk.onSnapshot(outcome.snapshotBytes());
             if (outcome.removedBytes() > 0) {

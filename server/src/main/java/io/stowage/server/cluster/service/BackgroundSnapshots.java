@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.stowage.server.cluster.log.OwnArchive;
 
 /**
  * Takes a member's snapshots while it serves (decision 0094). The service thread only freezes the state, and another
@@ -50,11 +51,11 @@ public final class BackgroundSnapshots implements AutoCloseable {
             final ClusterMemberContext ctx,
             final MemberHost host,
             final SnapshotListing listing,
-            final Supplier<AeronArchive.Context> archive) {
+            final OwnArchive archive) {
         files = new LogFiles(ctx.directory());
         this.host = host;
         this.listing = listing;
-        recorder = new SnapshotRecorder(archive, ctx.media().wakeups());
+        recorder = new SnapshotRecorder(archive);
     }
 
     /** Continues from the snapshot that the member has just loaded. */
@@ -157,9 +158,8 @@ public final class BackgroundSnapshots implements AutoCloseable {
     public void close() {
         recorder.cancel();
         try {
-            // A thread that outlasts this still reads the client's memory.
-            if (running == null || running.thread.join(CLOSE_TIMEOUT)) {
-                recorder.close();
+            if (running != null) {
+                running.thread.join(CLOSE_TIMEOUT);
             }
         } catch (final InterruptedException _) {
             Thread.currentThread().interrupt();

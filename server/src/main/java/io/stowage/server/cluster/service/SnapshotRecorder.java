@@ -20,35 +20,22 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import io.stowage.server.cluster.log.OwnArchive;
 
 /** Writes the parts of snapshots to the member's archive. Confined to one thread, except for {@link #cancel}. */
-final class SnapshotRecorder implements AutoCloseable {
+final class SnapshotRecorder {
     /** The archive's one thread flushes the log too. Each command waits for at most this much of a snapshot. */
     private static final long WINDOW_BYTES = 256 << 10;
 
-    private final Supplier<AeronArchive.Context> settings;
-    private final Wakeups wakeups;
-    private final IdleStrategy idle;
-    private @Nullable Aeron aeron;
+    private final OwnArchive own;
     private volatile boolean isCancelled;
 
-    SnapshotRecorder(final Supplier<AeronArchive.Context> settings, final Wakeups wakeups) {
-        this.settings = settings;
-        this.wakeups = wakeups;
-        idle = Objects.requireNonNullElseGet(settings.get().idleStrategy(), SleepingMillisIdleStrategy::new);
+    SnapshotRecorder(final OwnArchive own) {
+        this.own = own;
     }
 
     AeronArchive connect() {
-        final AeronArchive.Context context = settings.get();
-        if (aeron == null || aeron.isClosed()) {
-            aeron = wakeups.connect(new Aeron.Context()
-                    .aeronDirectoryName(context.aeronDirectoryName())
-                    .epochClock(new DriverTime(context.aeronDirectoryName()))
-                    .clientName(Thread.currentThread().getName())
-                    .awaitingIdleStrategy(idle)
-                    .errorHandler(alsoThrown -> {}));
-        }
-        return AeronArchive.connect(context.aeron(aeron));
+        return own.connect();
     }
 
     /** Records the messages that {@code part} writes, and returns the ID of the finished recording. */
@@ -96,7 +83,7 @@ final class SnapshotRecorder implements AutoCloseable {
         if (isCancelled) {
             throw new CancellationException();
         }
-        idle.idle();
+        own.pause();
     }
 
     /** Makes each wait fail from now on. */
@@ -106,10 +93,5 @@ final class SnapshotRecorder implements AutoCloseable {
 
     boolean isCancelled() {
         return isCancelled;
-    }
-
-    @Override
-    public void close() {
-        CloseHelper.quietClose(aeron);
     }
 }

@@ -41,6 +41,11 @@ import org.agrona.SemanticVersion;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
+import io.aeron.AeronCounters;
+import io.aeron.RethrowingErrorHandler;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.NoOpLock;
+import io.stowage.server.cluster.log.OwnArchive;
 
 /** Translates a member's settings into those of Aeron's archive, service container and consensus module. */
 final class AeronContexts {
@@ -110,9 +115,32 @@ final class AeronContexts {
                 .credentialsSupplier(archiveAccess.ownCredentials());
     }
 
-    Archive.Context archive(final ErrorRelay errors, final StorageStatus storage) {
+    OwnArchive backgroundArchive() {
+        return new OwnArchive(this::ownArchive, ctx.media().wakeups(), idle.awaiting());
+    }
+
+    /**
+     * Connects the archive's client. Aeron's own would yield while it waits for the media driver, as at the start of each
+     * recording. On a busy machine, the thread that flushes the log would then lose its core for tens of milliseconds.
+     */
+    Aeron archiveClient(final ErrorHandler errors) {
+        return Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
+                .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
+                .clientName("archive")
+                .useConductorAgentInvoker(true)
+                .clientLock(NoOpLock.INSTANCE)
+                .awaitingIdleStrategy(idle.awaiting())
+                .errorHandler(errors)
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE));
+    }
+
+    Archive.Context archive(final Aeron client, final ErrorRelay errors, final StorageStatus storage) {
         final Archive.Context archive = new Archive.Context();
-        return archive.aeronDirectoryName(ctx.media().aeronDirectoryName())
+        return archive.aeron(client)
+                .ownsAeronClient(true)
+                .errorCounter(client.addCounter(AeronCounters.ARCHIVE_ERROR_COUNT_TYPE_ID, "Archive Errors"))
+                .aeronDirectoryName(ctx.media().aeronDirectoryName())
                 .epochClock(new DriverTime(ctx.media().aeronDirectoryName()))
                 .archiveDir(files.archive().toFile())
                 .markFileDir(markFiles())

@@ -81,6 +81,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import io.stowage.server.cluster.service.BackgroundSnapshots;
 import io.stowage.server.cluster.service.SnapshotListing;
+import io.stowage.server.cluster.log.OwnArchive;
 
 /**
  * Builds and starts a cluster member on a {@link Host}. Steps that can fail quickly come first: directory, media
@@ -103,6 +104,7 @@ public final class MemberAssembly implements AutoCloseable {
     private final ErrorRelay errors;
     private final JournalDirectoryLock lock;
     private final AeronContexts contexts;
+    private final OwnArchive ownArchive;
     private final MemberNameResolver names;
     private final MoveWatch moves;
     private final MemberEncryption encryption;
@@ -129,6 +131,7 @@ public final class MemberAssembly implements AutoCloseable {
         this.failure = new MemberFailure(errors);
         this.lock = host.openDirectory();
         this.contexts = new AeronContexts(ctx);
+        this.ownArchive = contexts.backgroundArchive();
         this.names = new MemberNameResolver(ctx.members(), MemberListFile.read(ctx.directory()));
         host.keep(MemberAddresses.start(ctx, names));
         this.moves = new MoveWatch(ctx, names, directory(CLUSTER), this::isLeader, this::onMoved);
@@ -228,12 +231,14 @@ public final class MemberAssembly implements AutoCloseable {
         public void start(final ResourceStack opened) {
             // The member may have fetched another log since its start.
             gate.adoptTermLength();
-            final Archive archive = opened.keep(Archive.launch(contexts.archive(errors, storage())
+            final Aeron client = opened.keep(contexts.archiveClient(host.storageErrors()));
+            final Archive archive = opened.keep(Archive.launch(contexts.archive(client, errors, storage())
                     .threadFactory(new VitalThreads(errors, host::isClosing, MemberAssembly.this::termination))
                     .errorHandler(host.storageErrors())));
             ctx.media().wakeups().addOwnClient(archive.context().aeron());
+            opened.keep(ownArchive);
             final LogRetention retention = new LogRetention(
-                    ctx, host, contexts::ownArchive, core::snapshotCount, MemberAssembly.this::isLeader);
+                    ctx, host, ownArchive, core::snapshotCount, MemberAssembly.this::isLeader);
             retention.reclaimAtStart();
 
             shared = new MemberHost(
@@ -379,7 +384,7 @@ public final class MemberAssembly implements AutoCloseable {
         final MemberHost own = Objects.requireNonNull(shared);
         final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition, relay);
         final SnapshotListing listing = new SnapshotListing(pacing);
-        final BackgroundSnapshots snapshots = joined.keep(new BackgroundSnapshots(ctx, own, listing, contexts::ownArchive));
+        final BackgroundSnapshots snapshots = joined.keep(new BackgroundSnapshots(ctx, own, listing, ownArchive));
         joined.keep(ClusteredServiceContainer.launch(contexts.container(
                         client, new StowageService(ctx, engine, limits, journal, snapshots, own))
                 .threadFactory(coreThreads())

@@ -68,6 +68,11 @@ final class MemberIdleStrategies {
         return wakeups.isEnabled() ? client.idleStrategy(new AwaitArchive()) : client;
     }
 
+    /** Returns how to wait for the archive or the media driver. It has no state. */
+    IdleStrategy awaiting() {
+        return new AwaitArchive();
+    }
+
     Supplier<IdleStrategy> of(final Archive.Context archive) {
         return strategy(wakeups.archive(), Wakeups.LONG_SLEEP_NS, new AfterArchive(archive));
     }
@@ -110,6 +115,7 @@ final class MemberIdleStrategies {
         public void idle() {
             wakeups.onControlActivity();
             wakeups.archive().wake();
+            wakeups.driver().wake();
             LockSupport.parkNanos(PAUSE_NS);
         }
 
