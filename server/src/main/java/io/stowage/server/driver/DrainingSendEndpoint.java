@@ -34,8 +34,6 @@ import org.agrona.concurrent.status.AtomicCounter;
 public class DrainingSendEndpoint extends IsolatingSendEndpoint {
     private final HeartbeatThrottle heartbeats = new HeartbeatThrottle();
     private final DataHeaderFlyweight outgoing = new DataHeaderFlyweight();
-    private final CommitBatch commits = new CommitBatch();
-    private final Runnable sendCommits = this::sendCommits;
     private final Received received;
     private final DriverIdleStrategy activity;
     private final DatagramFilter filter;
@@ -73,38 +71,13 @@ public class DrainingSendEndpoint extends IsolatingSendEndpoint {
             return length;
         }
         outgoing.wrap(datagram, datagram.position(), length);
-        final int sent = holdsBack(datagram) ? length : transmit(datagram);
+        final int sent = transmit(datagram);
         if (isData(outgoing) && sent == length) {
             activity.onSent(outgoing.streamId());
         } else if (isData(outgoing)) {
             activity.onRetryDue();
         }
         return sent;
-    }
-
-    /** Adds a commit position to the batch, or else sends the batch, so that the datagram does not overtake it. */
-    private boolean holdsBack(final ByteBuffer datagram) {
-        final boolean wasEmpty = commits.isEmpty();
-        if (activity.defersSends()
-                && commits.add(datagram, context.senderCachedNanoClock().nanoTime())) {
-            if (wasEmpty) {
-                activity.defer(sendCommits);
-            }
-            return true;
-        }
-        sendCommits();
-        return false;
-    }
-
-    private void sendCommits() {
-        final ByteBuffer batch = commits.datagram();
-        if (batch != null) {
-            // If the send fails, the follower asks for the frames again, as after any loss.
-            if (transmit(batch) == 0) {
-                activity.onRetryDue();
-            }
-            commits.clear();
-        }
     }
 
     private static boolean isData(final DataHeaderFlyweight frame) {
@@ -134,7 +107,6 @@ public class DrainingSendEndpoint extends IsolatingSendEndpoint {
 
     @Override
     public void unregisterForSend(final NetworkPublication publication) {
-        sendCommits();
         heartbeats.forget(publication.sessionId());
         super.unregisterForSend(publication);
     }

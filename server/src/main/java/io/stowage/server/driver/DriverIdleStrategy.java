@@ -23,16 +23,6 @@ public interface DriverIdleStrategy extends IdleStrategy {
         onActivity();
     }
 
-    /** Returns whether {@link #defer} may be called now. */
-    default boolean defersSends() {
-        return false;
-    }
-
-    /** Runs a send that no client waits for within a few milliseconds, on the thread that then runs the driver. */
-    default void defer(final Runnable send) {
-        send.run();
-    }
-
     /** Reports a new outgoing stream. */
     default void onPublication(final NetworkPublication publication) {}
 

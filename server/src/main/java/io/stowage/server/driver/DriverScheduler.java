@@ -59,9 +59,6 @@ public final class DriverScheduler implements DriverIdleStrategy {
     /** The most datagrams that one stream sends before the sockets are read again. */
     private static final int MAX_BURST = 32;
 
-    /** The longest delay of a deferred send. Followers apply entries no more often than that anyway. */
-    private static final long DEFERRAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-
     private final Wakeups wakeups;
     private final Sleeper sleeper;
     private final int backgroundStream;
@@ -77,9 +74,6 @@ public final class DriverScheduler implements DriverIdleStrategy {
     private volatile boolean isLendable;
 
     private long cycleNs = System.nanoTime();
-    private final List<Runnable> deferred = new ArrayList<>();
-    private long deferredUntilNs;
-    private boolean isInline;
     private long controlPosition;
     private long trafficNs = System.nanoTime();
     private int emptyWakeUps;
@@ -154,27 +148,6 @@ public final class DriverScheduler implements DriverIdleStrategy {
         hasSent = true;
     }
 
-    /** Elections, snapshots and transfers of the leadership wait for commit positions, and run the driver on its own thread. */
-    @Override
-    public boolean defersSends() {
-        return isInline;
-    }
-
-    @Override
-    public void defer(final Runnable send) {
-        if (deferred.isEmpty()) {
-            deferredUntilNs = System.nanoTime() + DEFERRAL_NS;
-        }
-        deferred.add(send);
-    }
-
-    private void sendDeferred() {
-        for (int i = 0; i < deferred.size(); i++) {
-            deferred.get(i).run();
-        }
-        deferred.clear();
-    }
-
     private void onData(final int streamId) {
         emptyWakeUps = 0;
         hasLogData |= streamId == LOG_STREAM;
@@ -192,7 +165,6 @@ public final class DriverScheduler implements DriverIdleStrategy {
             lock.lock();
             isLendable = true;
         }
-        sendDeferred();
         // An election is control activity, so this thread runs the driver then.
         hasSent |= timers.poll(System.nanoTime());
         final boolean wasSending = hasSent;
@@ -248,27 +220,20 @@ public final class DriverScheduler implements DriverIdleStrategy {
             return false;
         }
         try {
-            isInline = true;
             runLocked(running, workCount > 0 || hasSent, maxSleepNs);
             return true;
         } finally {
-            isInline = false;
             lock.unlock();
         }
     }
 
     private void runLocked(final DriverInternals running, final boolean hasOutput, final long maxSleepNs) {
-        // A selector cannot sleep for less than a millisecond.
-        if (!deferred.isEmpty() && deferredUntilNs - System.nanoTime() < MAX_POLL_NS) {
-            sendDeferred();
-        }
         boolean isReadable = hasSent;
         boolean isHeartbeatDue = false;
         if (!hasOutput) {
             final boolean isIdle = quietNs() >= IDLE_AFTER_NS;
             final long beganNs = System.nanoTime();
-            final long usualNs = isIdle ? heartbeats.sleepNs(beganNs, maxSleepNs) : maxSleepNs;
-            final long sleepNs = deferred.isEmpty() ? usualNs : Math.min(usualNs, deferredUntilNs - beganNs);
+            final long sleepNs = isIdle ? heartbeats.sleepNs(beganNs, maxSleepNs) : maxSleepNs;
             isReadable = wakeups.consensus().beginSleep(running.wakeUp()) && awaitData(running, sleepNs);
             wakeups.consensus().endSleep();
             isHeartbeatDue = isIdle && heartbeats.becameDue(beganNs, System.nanoTime(), maxSleepNs);
