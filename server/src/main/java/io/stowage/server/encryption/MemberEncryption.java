@@ -34,7 +34,6 @@ public final class MemberEncryption {
     private final MemberEndpoints members;
     private final MemberEndpoints.@Nullable Member self;
     private final NanoClock clock;
-    private final Supplier<CipherLibrary> ciphers;
     private final StreamOwners owners;
     private final Map<Rejection, AtomicLong> rejected = new EnumMap<>(Rejection.class);
     private final AtomicLong handshakes = new AtomicLong();
@@ -47,14 +46,12 @@ public final class MemberEncryption {
             final Supplier<Secrets> secrets,
             final MemberEndpoints members,
             final MemberEndpoints.@Nullable Member self,
-            final NanoClock clock,
-            final Supplier<CipherLibrary> ciphers) {
+            final NanoClock clock) {
         this.mode = mode;
         this.secrets = secrets;
         this.members = members;
         this.self = self;
         this.clock = clock;
-        this.ciphers = ciphers;
         owners = new StreamOwners(clock);
         for (final Rejection reason : Rejection.values()) {
             rejected.put(reason, new AtomicLong());
@@ -81,8 +78,7 @@ public final class MemberEncryption {
                         secrets,
                         members,
                         members.member(member),
-                        SystemNanoClock.INSTANCE,
-                        CipherChoice.OF_PROCESS)
+                        SystemNanoClock.INSTANCE)
                 .preload();
     }
 
@@ -90,7 +86,7 @@ public final class MemberEncryption {
     public static MemberEncryption ofBackup(
             final EncryptionMode mode, final Secrets secrets, final MemberEndpoints members) {
         return new MemberEncryption(
-                        mode, () -> secrets, members, null, SystemNanoClock.INSTANCE, CipherChoice.OF_PROCESS)
+                        mode, () -> secrets, members, null, SystemNanoClock.INSTANCE)
                 .preload();
     }
 
@@ -106,10 +102,6 @@ public final class MemberEncryption {
             });
         }
         return this;
-    }
-
-    Supplier<CipherLibrary> ciphers() {
-        return ciphers;
     }
 
     /** Returns whether encryption is optional or required. This never changes. */

@@ -59,7 +59,7 @@ final class NoiseHandshake {
             key = mixKey(x25519(remoteKey));
         }
         final byte[] encrypted = new byte[payload.length + Aead.TAG_LENGTH];
-        new JdkAead(key).encrypt(0, hash, payload, payload.length, encrypted);
+        new Aead(key).encrypt(0, hash, payload, payload.length, encrypted);
         mixHash(encrypted);
         hasWritten = true;
         return ByteBuffer.allocate(OVERHEAD + payload.length)
@@ -81,7 +81,7 @@ final class NoiseHandshake {
             if (hasWritten) {
                 key = mixKey(x25519(publicKey));
             }
-            if (new JdkAead(key).decrypt(0, hash, encrypted, encrypted.length, payload)) {
+            if (new Aead(key).decrypt(0, hash, encrypted, encrypted.length, payload)) {
                 mixHash(encrypted);
                 remoteKey = publicKey;
                 return payload;
@@ -95,10 +95,10 @@ final class NoiseHandshake {
     }
 
     /** After both messages, returns the cipher for what the initiator sends, or for what the responder sends. */
-    Aead split(final boolean isFromInitiator, final Supplier<CipherLibrary> ciphers) {
+    Aead split(final boolean isFromInitiator) {
         final int from = isFromInitiator ? 0 : KEY_LENGTH;
-        return new SwitchingAead(
-                Arrays.copyOfRange(hkdf(chainingKey, new byte[0], 2 * KEY_LENGTH), from, from + KEY_LENGTH), ciphers);
+        return new Aead(
+                Arrays.copyOfRange(hkdf(chainingKey, new byte[0], 2 * KEY_LENGTH), from, from + KEY_LENGTH));
     }
 
     static byte[] hkdf(final byte[] salt, final byte[] input, final int length) {

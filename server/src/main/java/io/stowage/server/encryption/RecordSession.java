@@ -48,8 +48,8 @@ final class RecordSession {
         this.encryption = encryption;
         this.id = id;
         this.key = key;
-        outgoing = handshake.split(isInitiator, encryption.ciphers());
-        incoming = handshake.split(!isInitiator, encryption.ciphers());
+        outgoing = handshake.split(isInitiator);
+        incoming = handshake.split(!isInitiator);
         createdNs = encryption.nowNs();
         receivedNs = createdNs;
     }

@@ -28,17 +28,17 @@ class NoiseHandshakeTest {
                         + "2f29d79368ef9de4e1ae7a362fb05bf0ad668e026bf5714554497b3a720461");
 
         assertEncrypts(
-                initiator.split(true, CipherLibrary::best),
+                initiator.split(true),
                 0,
                 "462e20412e20486179656b",
                 "7c01e898a6201f36aecee532e29cd0b7f8ffa29d3366ad0dce39a6");
         assertEncrypts(
-                responder.split(false, () -> CipherLibrary.JDK),
+                responder.split(false),
                 0,
                 "4361726c204d656e676572",
                 "a9ff535aace3db6a1da1a7fb00fe2de2622bb373abad9fb42c00e0");
         assertEncrypts(
-                initiator.split(true, CipherLibrary::best),
+                initiator.split(true),
                 1,
                 "4a65616e2d426170746973746520536179",
                 "6cfc49a3e65472edc2d0152abe5ce950170a8a47c959f30bd48b5f0aacf29adbfd");

@@ -29,8 +29,6 @@ final class TestLink {
     long nowNs;
     Secrets senderSecrets = newSecrets();
     Secrets receiverSecrets = senderSecrets;
-    CipherLibrary senderCiphers = CipherLibrary.best();
-    CipherLibrary receiverCiphers = CipherLibrary.best();
     Initiator initiator;
     Responder responder;
 
@@ -52,14 +50,13 @@ final class TestLink {
 
     TestLink(final EncryptionMode senderMode, final EncryptionMode receiverMode, final boolean isToBackup) {
         sender = new MemberEncryption(
-                senderMode, () -> senderSecrets, MEMBERS, MEMBERS.member(0), () -> nowNs, () -> senderCiphers);
+                senderMode, () -> senderSecrets, MEMBERS, MEMBERS.member(0), () -> nowNs);
         receiver = new MemberEncryption(
                 receiverMode,
                 () -> receiverSecrets,
                 MEMBERS,
                 isToBackup ? null : MEMBERS.member(1),
-                () -> nowNs,
-                () -> receiverCiphers);
+                () -> nowNs);
         initiator = new Initiator(sender, DESTINATION, true, (datagram, _) -> enqueue(false, datagram));
         responder = newResponder(DESTINATION);
     }

@@ -7,7 +7,6 @@ import io.stowage.common.text.ToolException;
 import io.stowage.engine.state.Setting;
 import io.stowage.server.cluster.ClusterMember;
 import io.stowage.server.config.Key;
-import io.stowage.server.encryption.TlsCiphers;
 import io.stowage.server.host.MemoryDirectory;
 import io.stowage.server.standalone.StandaloneServer;
 import io.stowage.tools.cli.Invocation;
@@ -88,9 +87,6 @@ public final class Serve implements Runnable {
         final StartRecord record =
                 new StartRecord(configurationDirectory, directory, settings.string(Key.SERVER_CLUSTER_ID));
         MemoryDirectory.refuseIfNew(directory, settings.isTrue(Key.TRIAL_ENABLED));
-        if (!settings.string(Key.TLS_ENDPOINT).isBlank()) {
-            TlsCiphers.installInBackground();
-        }
         if (!settings.string(Key.CLUSTER_MEMBERS).isEmpty()) {
             serveAsMember(settings, directory, record);
             return;
