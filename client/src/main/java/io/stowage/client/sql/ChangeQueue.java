@@ -33,6 +33,9 @@ final class ChangeQueue {
 
     private static final int MAX_COMPLETIONS = 256;
 
+    /** A commit of this many changes is worth its flush, so it does not wait for more. */
+    private static final int ENOUGH_CHANGES = 64;
+
     /** How long {@link #close} stores changes, and then waits for an aborted commit. */
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -67,6 +70,9 @@ final class ChangeQueue {
     private @Nullable Commit commit;
     private boolean isClosed;
 
+    /** Until the next poll, a commit starts only once this many changes wait. */
+    private int awaitedChanges;
+
     ChangeQueue(final SqlDatabase database, final Supplier<Batch> batches) {
         this.database = database;
         this.batches = batches;
@@ -88,19 +94,29 @@ final class ChangeQueue {
         }
         final Request request = new Request(change);
         waiting.add(request);
-        startCommit();
+        startCommitUnlessGathering();
         return request.future;
     }
 
     int poll() {
         int work = 0;
+        awaitedChanges = 0;
         if (commit != null && commit.hasEnded()) {
             finish(commit);
             work++;
+            // Callers whose changes have ended often submit the next at once. Without them, two halves would take turns.
+            awaitedChanges = Math.min(waiting.size() + ended.size(), ENOUGH_CHANGES);
         }
         // Before the callbacks, so that the database works while they run.
-        startCommit();
+        startCommitUnlessGathering();
         return work + complete(MAX_COMPLETIONS);
+    }
+
+    private void startCommitUnlessGathering() {
+        if (waiting.size() >= awaitedChanges) {
+            awaitedChanges = 0;
+            startCommit();
+        }
     }
 
     /** Waits until the database is free for the caller. The futures are left to the next poll, which expects callbacks. */
