@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the container image, its Compose file and its Helm chart. The image has the program, a Java runtime, and this machine's shell, C library and libcrypto. Nothing is
+# Makes the container image, its Compose file and its Helm chart. The image has the program, a Java runtime, and this machine's shell and C library. Nothing is
 # fetched. Called by the build: image.sh VERSION TIMESTAMP, in target, with JAVA_HOME.
 set -eu
 umask 022
@@ -36,12 +36,7 @@ copy() {
 for program in sh gzip ls mkdir mv rm sleep sync tar; do
   copy "/bin/$program"
 done
-# Loaded by the server, for encryption without garbage. It goes beside the C library, because the image has no cache of library paths.
-crypto=$(dirname "$(ldd /bin/sh | sed -n 's/.*libc\.so\.6 => \([^ ]*\) .*/\1/p')")/libcrypto.so.4
-[ -e "$crypto" ] || crypto=${crypto%4}3
-[ -e "$crypto" ] || echo "warning: the image lacks $crypto, so its servers will use the JDK's cipher" >&2
-copy "$crypto"
-find "$root" -type f \( -name '*.so' -o -name 'libcrypto.*' -o -perm -u+x \) -exec ldd {} + 2>/dev/null |
+find "$root" -type f \( -name '*.so' -o -perm -u+x \) -exec ldd {} + 2>/dev/null |
   sed -n 's/^[[:space:]]*\(.* => \)\{0,1\}\(\/[^ ]*\) (.*/\2/p' | sort -u | while read -r library; do
   case $library in "$PWD"/*) ;; *) copy "$library" ;; esac
 done

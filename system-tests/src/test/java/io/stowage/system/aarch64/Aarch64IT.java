@@ -10,7 +10,6 @@ import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
 import io.stowage.faults.Subprocess;
-import io.stowage.server.encryption.BestCipherLibrary;
 import io.stowage.system.load.AcknowledgedSpace;
 import io.stowage.system.load.BackgroundChunks;
 import io.stowage.system.load.FaultClients;
@@ -91,13 +90,6 @@ class Aarch64IT {
             machine.run("cp -R /share/night /nvme");
 
             assertSameReplay(night, machine, "/nvme/night");
-        }
-    }
-
-    @Test
-    void shouldEncryptWithOpenSslAsTheJdkDoes() throws IOException {
-        try (EmulatedMachine machine = EmulatedMachine.boot("arm64", scratch)) {
-            assertThat(machine.runMain(BestCipherLibrary.class)).isEqualTo("OPENSSL");
         }
     }
 

@@ -77,15 +77,6 @@ final class EmulatedMachine implements AutoCloseable {
         }
     }
 
-    /** Runs a test's class with the tarball's libraries, and returns its standard output. */
-    String runMain(final Class<?> main) throws IOException {
-        final Path file = Path.of(main.getName().replace('.', '/') + ".class");
-        Files.createDirectories(share.resolve(main.getPackageName().replace('.', '/')));
-        Files.copy(Path.of("target/test-classes").resolve(file), share.resolve(file));
-        return run("/usr/lib/jvm/java-25-*/bin/java --enable-native-access=ALL-UNNAMED -cp '/share:/opt/stowage/lib/*' "
-                + main.getName());
-    }
-
     @Override
     public void close() {
         qemu.close();

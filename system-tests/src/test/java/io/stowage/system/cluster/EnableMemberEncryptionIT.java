@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(1_200)
 class EnableMemberEncryptionIT {
-    private static final int MAX_ROUNDS = 300;
 
     @TempDir
     private Path scratch;
@@ -46,29 +45,12 @@ class EnableMemberEncryptionIT {
                         .contains("encryption between them is on");
                 final int leader = fleet.awaitLeader();
                 restart(fleet, load, leader, "required");
-                runUntilOpenSslIsUsed(load, fleet.process(leader));
+                load.runRequests(100);
                 load.reconcile();
                 fleet.awaitConverged();
             }
             fleet.stop();
             fleet.compareHistories();
-        }
-    }
-
-    /** A busy member changes from the JDK's cipher to OpenSSL's, and must stay intelligible to the others. */
-    private static void runUntilOpenSslIsUsed(final ClusterLoad load, final ServerProcess member) throws IOException {
-        final Path mappings = Path.of("/proc", String.valueOf(member.pid()), "maps");
-        for (int round = 0; !Files.readString(mappings).contains("/libcrypto.so"); round++) {
-            assertThat(round).as("rounds without OpenSSL").isLessThan(MAX_ROUNDS);
-            runLoneRequests(load);
-        }
-        runLoneRequests(load);
-    }
-
-    /** Requests in a batch would share their datagrams, which is what a member counts. */
-    private static void runLoneRequests(final ClusterLoad load) {
-        for (int i = 0; i < 1_000; i++) {
-            load.runRequests(1);
         }
     }
 
