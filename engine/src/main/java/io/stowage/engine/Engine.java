@@ -18,6 +18,7 @@ import io.stowage.engine.legacy.LegacyHeadroom;
 import io.stowage.engine.placement.PlacementTrace;
 import io.stowage.engine.query.AccessQueries;
 import io.stowage.engine.query.QueryDispatcher;
+import io.stowage.engine.snapshot.FrozenState;
 import io.stowage.engine.snapshot.SlicedStateHash;
 import io.stowage.engine.snapshot.SnapshotHashes;
 import io.stowage.engine.snapshot.SnapshotLoader;
@@ -51,7 +52,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongLongConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
-import io.stowage.engine.snapshot.FrozenState;
 
 /**
  * The deterministic state machine: the same log always produces the same state and replies, on any host.

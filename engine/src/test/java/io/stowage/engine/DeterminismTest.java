@@ -7,18 +7,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.stowage.codecs.Provision;
 import io.stowage.codecs.ResultCode;
 import io.stowage.engine.EngineFixture.Row;
+import io.stowage.engine.snapshot.FrozenState;
 import io.stowage.engine.state.Limits;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.IntStream;
-import java.io.ByteArrayOutputStream;
-import io.stowage.engine.snapshot.FrozenState;
 
 /** Tests that replaying a log, from the start or from any snapshot, produces an identical state. */
 class DeterminismTest {

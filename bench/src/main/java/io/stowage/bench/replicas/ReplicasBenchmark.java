@@ -18,7 +18,6 @@ import io.stowage.codecs.Tier;
 import io.stowage.store.tcp.TcpTransport;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

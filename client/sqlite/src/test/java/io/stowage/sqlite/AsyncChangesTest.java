@@ -92,6 +92,26 @@ class AsyncChangesTest {
     }
 
     @Test
+    void shouldStoreAllChangesInFlightWithOneCommit() {
+        final List<Runnable> commits = new ArrayList<>();
+        table.commitOn(commits::add);
+        final List<CompletableFuture<Void>> inFlight = new ArrayList<>();
+        long saved = 0;
+
+        for (int round = 0; round < 10; round++) {
+            while (inFlight.size() < 8) {
+                inFlight.add(table.saveAsync(extent(saved++, 0)));
+            }
+            commits.removeFirst().run();
+            table.pollChanges();
+            inFlight.removeIf(CompletableFuture::isDone);
+        }
+
+        // The first change went alone.
+        assertThat(table.extents()).hasSize(1 + 9 * 8);
+    }
+
+    @Test
     void shouldCommitTogetherWhatHasAccumulatedAndShowItOnlyThen() throws IOException {
         holdCommits();
         final List<CompletableFuture<Void>> futures = new ArrayList<>(saveAll(0, 1_000));

@@ -104,7 +104,8 @@ final class ChangeQueue {
         if (commit != null && commit.hasEnded()) {
             finish(commit);
             work++;
-            // Callers whose changes have ended often submit the next at once. Without them, two halves would take turns.
+            // Callers whose changes have ended often submit the next at once. Without them, two halves would take
+            // turns.
             awaitedChanges = Math.min(waiting.size() + ended.size(), ENOUGH_CHANGES);
         }
         // Before the callbacks, so that the database works while they run.

@@ -30,7 +30,13 @@ public final class FrozenState implements AutoCloseable {
             parts.add(sink -> sink.onBytes(header, 0, length));
         };
         new SnapshotTaker(false)
-                .take(tables, position, timestampMs, commands, headers, table -> parts.add(table.freeze(copies, level)));
+                .take(
+                        tables,
+                        position,
+                        timestampMs,
+                        commands,
+                        headers,
+                        table -> parts.add(table.freeze(copies, level)));
     }
 
     public long position() {

@@ -5,8 +5,8 @@ import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.SnapshotSink;
 import java.nio.ByteOrder;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 import java.util.function.Consumer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Writes a snapshot of the tables to a sink; see {@link SnapshotLayout}. */
 public final class SnapshotTaker {

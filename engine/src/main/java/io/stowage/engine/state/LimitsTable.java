@@ -4,8 +4,8 @@ import io.stowage.codecs.LimitValuesDecoder;
 import io.stowage.codecs.LimitValuesEncoder;
 import io.stowage.engine.table.RowTable;
 import io.stowage.engine.table.TableMemory;
-import org.jspecify.annotations.Nullable;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the limits that the log has set, if any, as one row in the layout of {@code LimitValues}. */
 public final class LimitsTable extends RowTable {

@@ -3,8 +3,8 @@ package io.stowage.engine.table;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.AtomicReference;
-import org.agrona.UnsafeApi;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.UnsafeApi;
 
 /**
  * The memory for the pages that the engine overwrites before a snapshot has read them. Only the pages that are used

@@ -1,10 +1,10 @@
 package io.stowage.engine.table;
 
 import java.util.BitSet;
+import java.util.function.Consumer;
 import net.openhft.hashing.LongHashFunction;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
-import java.util.function.Consumer;
 
 /**
  * The base class of all tables: fixed-length rows in off-heap memory, with a free list threaded through the unused
@@ -204,7 +204,8 @@ public abstract class RowTable {
         if (rowLength(level) == stride) {
             sink.onBytes(bytes, 0, usedLength(level));
         } else {
-            legacyLayout(level).writeTo((at, target, length) -> bytes.getBytes(at, target, 0, length), highWater(), sink);
+            legacyLayout(level)
+                    .writeTo((at, target, length) -> bytes.getBytes(at, target, 0, length), highWater(), sink);
         }
     }
 

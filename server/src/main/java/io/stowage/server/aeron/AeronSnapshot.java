@@ -72,7 +72,8 @@ public record AeronSnapshot(
                 .nextSessionId(nextSessionId)
                 .nextServiceSessionId(NO_SERVICE_ENTRY + 1)
                 .logServiceSessionId(NO_SERVICE_ENTRY)
-                .pendingMessageCapacity(0).encodedLength());
+                .pendingMessageCapacity(0)
+                .encodedLength());
         for (final ClientSession session : sessions) {
             // The opening position only decides whether an election discards the session as uncommitted.
             out.send(new ClusterSessionEncoder()
@@ -83,12 +84,14 @@ public record AeronSnapshot(
                     .timeOfLastActivity(Aeron.NULL_VALUE)
                     .closeReason(CloseReason.NULL_VAL)
                     .responseStreamId(session.responseStreamId())
-                    .responseChannel(session.responseChannel()).encodedLength());
+                    .responseChannel(session.responseChannel())
+                    .encodedLength());
         }
         timers.forEach((id, deadlineMs) -> out.send(new TimerEncoder()
                 .wrapAndApplyHeader(out.buffer, 0, out.header)
                 .correlationId(id)
-                .deadline(deadlineMs).encodedLength()));
+                .deadline(deadlineMs)
+                .encodedLength()));
         mark(out, ConsensusModule.Configuration.SNAPSHOT_TYPE_ID, SnapshotMark.END);
     }
 
@@ -102,7 +105,8 @@ public record AeronSnapshot(
                     .clusterSessionId(session.id())
                     .responseStreamId(session.responseStreamId())
                     .responseChannel(session.responseChannel())
-                    .putEncodedPrincipal(session.encodedPrincipal(), 0, session.encodedPrincipal().length).encodedLength());
+                    .putEncodedPrincipal(session.encodedPrincipal(), 0, session.encodedPrincipal().length)
+                    .encodedLength());
         }
         mark(out, ClusteredServiceContainer.Configuration.SNAPSHOT_TYPE_ID, SnapshotMark.END);
     }
@@ -116,7 +120,8 @@ public record AeronSnapshot(
                 .index(0)
                 .mark(mark)
                 .timeUnit(ClusterTimeUnit.MILLIS)
-                .appVersion(appVersion).encodedLength());
+                .appVersion(appVersion)
+                .encodedLength());
     }
 
     private record Messages(

@@ -8,8 +8,8 @@ import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.stowage.server.relay.Batch;
 import io.stowage.server.relay.BatchLayout;
 import io.stowage.server.relay.RelayLink;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Appends the TLS listener's batches to the leader's log, as Aeron would append a client's messages. Their session is

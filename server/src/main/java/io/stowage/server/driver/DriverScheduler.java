@@ -12,8 +12,6 @@ import io.stowage.server.encryption.MemberStreams;
 import io.stowage.server.lifecycle.Sleeper;
 import io.stowage.server.lifecycle.Wakeups;
 import java.nio.MappedByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;

@@ -29,8 +29,7 @@ final class Aead {
     }
 
     /** Writes the ciphertext and the tag to {@code out}. A counter must never be repeated. */
-    void encrypt(
-            final long counter, final byte[] associated, final byte[] in, final int length, final byte[] out) {
+    void encrypt(final long counter, final byte[] associated, final byte[] in, final int length, final byte[] out) {
         try {
             begin(Cipher.ENCRYPT_MODE, counter, associated);
             cipher.doFinal(in, 0, length, out, 0);
@@ -40,8 +39,7 @@ final class Aead {
     }
 
     /** Writes the plaintext to {@code out}, and returns whether it is authentic. The length includes the tag. */
-    boolean decrypt(
-            final long counter, final byte[] associated, final byte[] in, final int length, final byte[] out) {
+    boolean decrypt(final long counter, final byte[] associated, final byte[] in, final int length, final byte[] out) {
         try {
             begin(Cipher.DECRYPT_MODE, counter, associated);
             cipher.doFinal(in, 0, length, out, 0);

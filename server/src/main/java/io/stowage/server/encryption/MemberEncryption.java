@@ -73,21 +73,13 @@ public final class MemberEncryption {
                 }
             }
         }
-        return new MemberEncryption(
-                        mode,
-                        secrets,
-                        members,
-                        members.member(member),
-                        SystemNanoClock.INSTANCE)
-                .preload();
+        return new MemberEncryption(mode, secrets, members, members.member(member), SystemNanoClock.INSTANCE).preload();
     }
 
     /** Returns the encryption of a backup, which authenticates with the operator secret. */
     public static MemberEncryption ofBackup(
             final EncryptionMode mode, final Secrets secrets, final MemberEndpoints members) {
-        return new MemberEncryption(
-                        mode, () -> secrets, members, null, SystemNanoClock.INSTANCE)
-                .preload();
+        return new MemberEncryption(mode, () -> secrets, members, null, SystemNanoClock.INSTANCE).preload();
     }
 
     /** Loads the algorithms in the background, which would otherwise delay the media driver's first handshake. */

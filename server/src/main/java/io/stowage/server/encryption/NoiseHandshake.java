@@ -11,7 +11,6 @@ import java.security.spec.NamedParameterSpec;
 import java.security.spec.XECPrivateKeySpec;
 import java.security.spec.XECPublicKeySpec;
 import java.util.Arrays;
-import java.util.function.Supplier;
 import javax.crypto.KDF;
 import javax.crypto.KeyAgreement;
 import javax.crypto.spec.HKDFParameterSpec;
@@ -97,8 +96,7 @@ final class NoiseHandshake {
     /** After both messages, returns the cipher for what the initiator sends, or for what the responder sends. */
     Aead split(final boolean isFromInitiator) {
         final int from = isFromInitiator ? 0 : KEY_LENGTH;
-        return new Aead(
-                Arrays.copyOfRange(hkdf(chainingKey, new byte[0], 2 * KEY_LENGTH), from, from + KEY_LENGTH));
+        return new Aead(Arrays.copyOfRange(hkdf(chainingKey, new byte[0], 2 * KEY_LENGTH), from, from + KEY_LENGTH));
     }
 
     static byte[] hkdf(final byte[] salt, final byte[] input, final int length) {

@@ -1,6 +1,7 @@
 package io.stowage.server.snapshot;
 
 import io.stowage.engine.Engine;
+import io.stowage.engine.snapshot.FrozenState;
 import io.stowage.engine.snapshot.SnapshotCheck;
 import io.stowage.engine.state.Limits;
 import io.stowage.server.journal.JournalDurability;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import io.stowage.engine.snapshot.FrozenState;
 
 /**
  * Creates a snapshot by replaying the journal onto the newest existing one, in a separate engine. The server's main

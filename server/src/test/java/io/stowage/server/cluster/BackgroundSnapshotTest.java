@@ -15,12 +15,15 @@ import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
 import io.aeron.cluster.codecs.TimerDecoder;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.stowage.server.aeron.AeronSnapshot;
 import io.stowage.server.aeron.ArchiveCatalog;
 import io.stowage.server.aeron.Recording;
 import io.stowage.server.cluster.log.LeaderSnapshot;
 import io.stowage.server.cluster.members.ElectionCounter;
+import io.stowage.server.config.UpgradePolicy;
 import io.stowage.server.session.Secrets;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +33,6 @@ import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.io.UncheckedIOException;
-import io.stowage.server.aeron.AeronSnapshot;
-import io.stowage.server.config.UpgradePolicy;
 
 @Tag("slow")
 class BackgroundSnapshotTest {
@@ -134,9 +134,12 @@ class BackgroundSnapshotTest {
     private static String describe(final DirectBuffer frames, final int at) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(frames, at);
         final Object message = switch (header.templateId()) {
-            case SnapshotMarkerDecoder.TEMPLATE_ID -> new SnapshotMarkerDecoder().wrapAndApplyHeader(frames, at, header);
-            case ConsensusModuleDecoder.TEMPLATE_ID -> new ConsensusModuleDecoder().wrapAndApplyHeader(frames, at, header);
-            case ClusterSessionDecoder.TEMPLATE_ID -> new ClusterSessionDecoder().wrapAndApplyHeader(frames, at, header);
+            case SnapshotMarkerDecoder.TEMPLATE_ID ->
+                new SnapshotMarkerDecoder().wrapAndApplyHeader(frames, at, header);
+            case ConsensusModuleDecoder.TEMPLATE_ID ->
+                new ConsensusModuleDecoder().wrapAndApplyHeader(frames, at, header);
+            case ClusterSessionDecoder.TEMPLATE_ID ->
+                new ClusterSessionDecoder().wrapAndApplyHeader(frames, at, header);
             case ClientSessionDecoder.TEMPLATE_ID -> new ClientSessionDecoder().wrapAndApplyHeader(frames, at, header);
             case TimerDecoder.TEMPLATE_ID -> new TimerDecoder().wrapAndApplyHeader(frames, at, header);
             // With one service, it repeats the module's own message.

@@ -24,7 +24,8 @@ class AeadTest {
             assertThat(cipher.decrypt(7, header, encrypted, i, out)).isFalse();
         }
         assertThat(cipher.decrypt(8, header, encrypted, encrypted.length, out)).isFalse();
-        assertThat(cipher.decrypt(7, new byte[3], encrypted, encrypted.length, out)).isFalse();
+        assertThat(cipher.decrypt(7, new byte[3], encrypted, encrypted.length, out))
+                .isFalse();
 
         assertThat(out).containsOnly(0);
         assertThat(cipher.decrypt(7, header, encrypted, encrypted.length, out)).isTrue();

@@ -49,14 +49,9 @@ final class TestLink {
     }
 
     TestLink(final EncryptionMode senderMode, final EncryptionMode receiverMode, final boolean isToBackup) {
-        sender = new MemberEncryption(
-                senderMode, () -> senderSecrets, MEMBERS, MEMBERS.member(0), () -> nowNs);
+        sender = new MemberEncryption(senderMode, () -> senderSecrets, MEMBERS, MEMBERS.member(0), () -> nowNs);
         receiver = new MemberEncryption(
-                receiverMode,
-                () -> receiverSecrets,
-                MEMBERS,
-                isToBackup ? null : MEMBERS.member(1),
-                () -> nowNs);
+                receiverMode, () -> receiverSecrets, MEMBERS, isToBackup ? null : MEMBERS.member(1), () -> nowNs);
         initiator = new Initiator(sender, DESTINATION, true, (datagram, _) -> enqueue(false, datagram));
         responder = newResponder(DESTINATION);
     }

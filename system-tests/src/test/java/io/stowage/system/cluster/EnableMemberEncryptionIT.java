@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stowage.system.fixture.MemberFleet;
 import io.stowage.system.fixture.Program;
-import io.stowage.system.fixture.ServerProcess;
 import io.stowage.system.load.FaultClients;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;

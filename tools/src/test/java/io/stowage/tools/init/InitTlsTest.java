@@ -72,13 +72,15 @@ class InitTlsTest {
 
     @Test
     void shouldSendTheClientsToTheGivenListener() {
-        Cli.run("init", "--dir", root.toString(), "-Dtls.endpoint=10.0.0.7:6000").text();
+        Cli.run("init", "--dir", root.toString(), "-Dtls.endpoint=10.0.0.7:6000")
+                .text();
 
         assertThat(settings("").string(Key.TLS_ENDPOINT)).isEqualTo("10.0.0.7:6000");
         assertThat(settings("").string(Key.CLIENT_CONNECT)).isEqualTo("tls:10.0.0.7:6000");
         assertThat(settings("clients/agent").string(Key.CLIENT_CONNECT)).isEqualTo("tls:10.0.0.7:6000");
         verify("ca.crt", "sslserver -verify_ip 10.0.0.7", "tls.crt");
-        assertThat(init("-Dtls.endpoint=10.0.0.7:6000").errorLine(ExitCode.USAGE)).contains("single server");
+        assertThat(init("-Dtls.endpoint=10.0.0.7:6000").errorLine(ExitCode.USAGE))
+                .contains("single server");
     }
 
     @Test

@@ -1,22 +1,22 @@
 package io.stowage.store.tcp;
 
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.stowage.client.StowageException;
 import io.stowage.client.TlsFiles;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509TrustManager;
-import io.netty.channel.Channel;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.concurrent.Future;
 
 /**
  * Verifies a peer by its CA and its role. Daemons have the certificates of clients, which name no host. Thread-safe.

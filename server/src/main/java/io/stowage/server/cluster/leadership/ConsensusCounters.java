@@ -5,11 +5,11 @@ import io.aeron.CommonContext;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
+import io.stowage.server.aeron.SnapshotToggle;
 import java.nio.MappedByteBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
-import io.stowage.server.aeron.SnapshotToggle;
 
 /**
  * Gives access to a consensus module's counters through a separate memory mapping. The module's own mapping is removed

@@ -30,7 +30,8 @@ public final class LeaderSnapshot {
      * @param member the leader's data directory.
      */
     public static void take(final Path member) {
-        final String aeronDirectory = MembersQuery.aeronDirectory(new LogFiles(member).cluster().toFile());
+        final String aeronDirectory =
+                MembersQuery.aeronDirectory(new LogFiles(member).cluster().toFile());
         final MarkFile mark = MarkFile.read(member);
         if (aeronDirectory == null || mark == null) {
             throw doesNotLead(member);

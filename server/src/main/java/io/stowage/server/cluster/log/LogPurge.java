@@ -15,9 +15,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.function.LongSupplier;
 
 /**
  * Deletes from a member's archive what a restart does not need: old and unfinished snapshots, and the log before the

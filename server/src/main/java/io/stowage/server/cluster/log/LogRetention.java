@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -147,7 +146,8 @@ public final class LogRetention implements AutoCloseable {
         snapshotWantedAfter = outcome.wantsSnapshot() ? taken : NEVER;
     }
 
-    private LogPurge.Outcome purge(final LongSupplier neededPosition, final long shortfallBytes, final boolean isStarting) {
+    private LogPurge.Outcome purge(
+            final LongSupplier neededPosition, final long shortfallBytes, final boolean isStarting) {
         try (AeronArchive own = archive.connect();
                 RecordingLog recordings = new RecordingLog(clusterDirectory, false)) {
             final LogPurge.Outcome outcome = purge.run(own, recordings, neededPosition, shortfallBytes, isStarting);

@@ -12,6 +12,7 @@ import io.stowage.server.aeron.AeronSnapshot;
 import io.stowage.server.aeron.ArchiveCatalog;
 import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.log.LogFiles;
+import io.stowage.server.cluster.log.OwnArchive;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.lifecycle.ServerException;
 import java.io.IOException;
@@ -22,11 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.stowage.server.cluster.log.OwnArchive;
 
 /**
  * Takes a member's snapshots while it serves (decision 0094). The service thread only freezes the state, and another

@@ -7,19 +7,19 @@ import static io.stowage.server.cluster.service.MemberSnapshotLayout.ENGINE_ID;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.stowage.engine.Engine;
+import io.stowage.engine.snapshot.FrozenState;
 import io.stowage.engine.snapshot.SnapshotCheck;
 import io.stowage.engine.state.FeatureLevel;
+import io.stowage.engine.table.SnapshotSink;
 import io.stowage.server.cluster.session.ClusterSession;
 import io.stowage.server.cluster.session.ClusterSessions;
 import io.stowage.server.relay.RelayedClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import io.stowage.engine.snapshot.FrozenState;
-import io.stowage.engine.table.SnapshotSink;
 
 /** Serialises a member's client sessions and engine state into the frames of a cluster snapshot. */
 final class MemberSnapshotWriter {

@@ -21,7 +21,8 @@ final class MemberSnapshots {
             final IdleStrategy idle,
             final Engine engine,
             final ClusterSessions sessions) {
-        new MemberSnapshotWriter((buffer, length) -> offer(publication, idle::idle, buffer, length)).write(engine, sessions);
+        new MemberSnapshotWriter((buffer, length) -> offer(publication, idle::idle, buffer, length))
+                .write(engine, sessions);
     }
 
     static void read(final Image image, final IdleStrategy idle, final MemberSnapshotReader reader) {
@@ -37,10 +38,7 @@ final class MemberSnapshots {
     }
 
     static void offer(
-            final ExclusivePublication publication,
-            final Runnable pause,
-            final DirectBuffer buffer,
-            final int length) {
+            final ExclusivePublication publication, final Runnable pause, final DirectBuffer buffer, final int length) {
         long result = publication.offer(buffer, 0, length);
         while (result < 0) {
             if (result == Publication.CLOSED

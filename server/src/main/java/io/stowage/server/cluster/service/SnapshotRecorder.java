@@ -6,21 +6,13 @@ import io.aeron.ExclusivePublication;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
-import io.stowage.codecs.wire.DriverTime;
+import io.stowage.server.cluster.log.OwnArchive;
 import io.stowage.server.lifecycle.ServerException;
-import io.stowage.server.lifecycle.Wakeups;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.status.CountersReader;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.util.function.LongConsumer;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
-import io.stowage.server.cluster.log.OwnArchive;
+import org.agrona.concurrent.status.CountersReader;
 
 /** Writes the parts of snapshots to the member's archive. Confined to one thread, except for {@link #cancel}. */
 final class SnapshotRecorder {

@@ -29,6 +29,7 @@ import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.lifecycle.Wakeups;
 import io.stowage.server.session.SessionEventFrame;
 import io.stowage.server.snapshot.SnapshotStore;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +39,6 @@ import org.agrona.concurrent.status.CountersReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
 
 /**
  * Runs the engine as a service of Aeron Cluster. Every member validates, journals and applies the log's entries

@@ -1,6 +1,8 @@
 package io.stowage.server.cluster.start;
 
 import io.aeron.Aeron;
+import io.aeron.AeronCounters;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
@@ -18,6 +20,7 @@ import io.stowage.server.cluster.config.ClusterMemberContext;
 import io.stowage.server.cluster.join.JoinGate;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRetention;
+import io.stowage.server.cluster.log.OwnArchive;
 import io.stowage.server.cluster.log.RecordedLog;
 import io.stowage.server.cluster.service.StowageService;
 import io.stowage.server.cluster.session.ArchiveAccess;
@@ -36,16 +39,13 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.agrona.ErrorHandler;
 import org.agrona.IoUtil;
 import org.agrona.SemanticVersion;
+import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
-import io.aeron.AeronCounters;
-import io.aeron.RethrowingErrorHandler;
-import org.agrona.ErrorHandler;
-import org.agrona.concurrent.NoOpLock;
-import io.stowage.server.cluster.log.OwnArchive;
 
 /** Translates a member's settings into those of Aeron's archive, service container and consensus module. */
 final class AeronContexts {

@@ -32,6 +32,7 @@ import io.stowage.server.cluster.log.ClusterSnapshotSchedule;
 import io.stowage.server.cluster.log.LogFiles;
 import io.stowage.server.cluster.log.LogRetention;
 import io.stowage.server.cluster.log.LogState;
+import io.stowage.server.cluster.log.OwnArchive;
 import io.stowage.server.cluster.log.Scrubber;
 import io.stowage.server.cluster.members.LeaderWatch;
 import io.stowage.server.cluster.members.MemberAddresses;
@@ -40,10 +41,12 @@ import io.stowage.server.cluster.members.MemberNameResolver;
 import io.stowage.server.cluster.members.MembersQuery;
 import io.stowage.server.cluster.members.MoveWatch;
 import io.stowage.server.cluster.members.PeerWatch;
+import io.stowage.server.cluster.service.BackgroundSnapshots;
 import io.stowage.server.cluster.service.MemberFailure;
 import io.stowage.server.cluster.service.MemberHost;
 import io.stowage.server.cluster.service.MemberJournal;
 import io.stowage.server.cluster.service.MemberProgress;
+import io.stowage.server.cluster.service.SnapshotListing;
 import io.stowage.server.cluster.service.StowageService;
 import io.stowage.server.cluster.status.MemberStatuses;
 import io.stowage.server.cluster.status.StateFile;
@@ -79,9 +82,6 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.stowage.server.cluster.service.BackgroundSnapshots;
-import io.stowage.server.cluster.service.SnapshotListing;
-import io.stowage.server.cluster.log.OwnArchive;
 
 /**
  * Builds and starts a cluster member on a {@link Host}. Steps that can fail quickly come first: directory, media
@@ -237,8 +237,8 @@ public final class MemberAssembly implements AutoCloseable {
                     .errorHandler(host.storageErrors())));
             ctx.media().wakeups().addOwnClient(archive.context().aeron());
             opened.keep(ownArchive);
-            final LogRetention retention = new LogRetention(
-                    ctx, host, ownArchive, core::snapshotCount, MemberAssembly.this::isLeader);
+            final LogRetention retention =
+                    new LogRetention(ctx, host, ownArchive, core::snapshotCount, MemberAssembly.this::isLeader);
             retention.reclaimAtStart();
 
             shared = new MemberHost(
@@ -385,11 +385,11 @@ public final class MemberAssembly implements AutoCloseable {
         final LeaderPacing pacing = new LeaderPacing(memberProgress::logPosition, relay);
         final SnapshotListing listing = new SnapshotListing(pacing);
         final BackgroundSnapshots snapshots = joined.keep(new BackgroundSnapshots(ctx, own, listing, ownArchive));
-        joined.keep(ClusteredServiceContainer.launch(contexts.container(
-                        client, new StowageService(ctx, engine, limits, journal, snapshots, own))
-                .threadFactory(coreThreads())
-                .errorHandler(host.storageErrors())
-                .terminationHook(this::onTerminated)));
+        joined.keep(ClusteredServiceContainer.launch(
+                contexts.container(client, new StowageService(ctx, engine, limits, journal, snapshots, own))
+                        .threadFactory(coreThreads())
+                        .errorHandler(host.storageErrors())
+                        .terminationHook(this::onTerminated)));
         joined.keep(gate::onLeft);
         joined.keep(candidacy::onLeft);
         final Failover failover = joined.keep(new Failover(ctx, exitWatch, gate::abstains, contexts.timers()));
