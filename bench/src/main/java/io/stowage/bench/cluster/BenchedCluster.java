@@ -2,18 +2,16 @@ package io.stowage.bench.cluster;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
-import io.aeron.cluster.ClusterTool;
 import io.aeron.cluster.service.ClusterCounters;
 import io.stowage.bench.harness.BenchException;
 import io.stowage.bench.harness.ForkArguments;
 import io.stowage.bench.harness.Ports;
 import io.stowage.bench.harness.ServerProcess;
 import io.stowage.engine.state.Limits;
+import io.stowage.server.cluster.log.LeaderSnapshot;
 import io.stowage.server.driver.MediaContext;
-import java.io.OutputStream;
-import java.io.PrintStream;
+import io.stowage.server.lifecycle.ServerException;
 import java.nio.MappedByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,10 +86,15 @@ public final class BenchedCluster implements AutoCloseable {
 
     /** Requests a snapshot and waits for it. Only the leader accepts the request; returns false if no member did. */
     public boolean takeSnapshot() {
-        return directories().stream()
-                .anyMatch(member -> ClusterTool.snapshot(
-                        member.resolve("cluster").toFile(),
-                        new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)));
+        for (final Path member : directories()) {
+            try {
+                LeaderSnapshot.take(member);
+                return true;
+            } catch (final ServerException _) {
+                // The next member may lead.
+            }
+        }
+        return false;
     }
 
     /** Returns each member's value of an Aeron counter. */
