@@ -24,7 +24,6 @@ final class PeerAllocator implements Allocator {
                 .start(
                         List.of(
                                 "serve",
-                                "--trial",
                                 "--peer",
                                 peer,
                                 "--cluster",

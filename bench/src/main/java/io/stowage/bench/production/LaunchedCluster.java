@@ -190,7 +190,7 @@ final class LaunchedCluster implements Members, AutoCloseable {
 
     @Override
     public void start(final int member) {
-        final ProcessBuilder builder = new ProcessBuilder(command(member, "serve", "--trial"))
+        final ProcessBuilder builder = new ProcessBuilder(command(member, "serve"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log(member).toFile()));
         builder.environment().put("STOWAGE_BUILD", "off");
