@@ -15,9 +15,12 @@ class ArchitectureTest {
 
     @Test
     void shouldUseNoClockFileSocketThreadOrRandomSource() {
+        // A snapshot's thread frees the page copies. No decision reads them.
         noClasses()
                 .that()
                 .resideInAPackage("io.stowage.engine..")
+                .and()
+                .doNotHaveSimpleName("PageCopies")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("java\\.(io|nio\\.file|nio\\.channels|net|time)\\..*"

@@ -1,7 +1,6 @@
 package io.stowage.store.tcp;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.handler.ssl.SslHandler;
 import io.stowage.client.StowageException;
 import io.stowage.client.TlsFiles;
@@ -102,10 +101,11 @@ final class Credentials {
     }
 
     /** TLS checks a certificate only in the handshake, and a busy connection would outlast it. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing is left to do if a close fails.
     private static void closeAtExpiry(final Channel channel, final X509Certificate peer) {
         final long leftMs = Instant.now().until(peer.getNotAfter().toInstant(), ChronoUnit.MILLIS);
-        final Future<ChannelFuture> closing =
-                channel.eventLoop().schedule(() -> channel.close(), leftMs, TimeUnit.MILLISECONDS);
+        final Runnable close = channel::close;
+        final Future<?> closing = channel.eventLoop().schedule(close, leftMs, TimeUnit.MILLISECONDS);
         channel.closeFuture().addListener(_ -> closing.cancel(false));
     }
 
