@@ -97,7 +97,7 @@ class ContainerImageIT {
         assertThat(doc.resolve("stowage/THIRD-PARTY.txt")).content().contains("logback");
         assertThat(doc.resolve("java/java.base/LICENSE")).content().contains("GNU General Public License");
         if (Files.exists(Path.of("/etc/debian_version"))) {
-            assertThat(doc.resolve("source-packages.txt")).content().contains("glibc ", "openssl ");
+            assertThat(doc.resolve("source-packages.txt")).content().contains("glibc ", "coreutils ");
             assertThat(doc.resolve("libc6/copyright")).content().contains("/usr/share/common-licenses/LGPL-2.1");
             assertThat(root.resolve("usr/share/common-licenses/LGPL-2.1")).isNotEmptyFile();
         }
