@@ -420,7 +420,7 @@ public final class StowageService implements ClusteredService {
     private void beginSnapshotIfDue(final long timestamp) {
         if (snapshots.isDue()) {
             journal.commit();
-            // The exact deadline does not matter, because each term schedules the tick anew.
+            // The exact deadline does not matter, because each term schedules the tick again.
             snapshots.begin(
                     cluster(),
                     engine,
