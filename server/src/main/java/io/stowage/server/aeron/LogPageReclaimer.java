@@ -2,10 +2,7 @@ package io.stowage.server.aeron;
 
 import io.aeron.Image;
 import io.aeron.logbuffer.Header;
-import io.aeron.logbuffer.LogBufferDescriptor;
-import io.stowage.probe.MemoryPages;
-import io.stowage.server.files.WholePages;
-import java.util.Arrays;
+import io.stowage.server.files.TermRing;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
@@ -36,9 +33,7 @@ public final class LogPageReclaimer {
 
     private final LongSupplier appliedByAll;
 
-    /** The address of each term buffer of the current image, or 0 until an entry has been seen in it. */
-    private final long[] terms = new long[LogBufferDescriptor.PARTITION_COUNT];
-
+    private TermRing ring = new TermRing(0, 1);
     private long imageId = -1;
     private long checkedAtMs;
     private long checkedPosition;
@@ -60,9 +55,9 @@ public final class LogPageReclaimer {
         if (image.correlationId() != imageId) {
             imageId = image.correlationId();
             freedPosition = image.joinPosition() & -MARGIN_BYTES;
-            Arrays.fill(terms, 0);
+            ring = new TermRing(image.initialTermId(), image.termBufferLength());
         }
-        terms[LogBufferDescriptor.indexByTerm(header.initialTermId(), header.termId())] = buffer.addressOffset();
+        ring.locate(header.termId(), buffer);
         final long position = header.position();
         if (position - checkedPosition < BUSY_BYTES) {
             reclaim(position, image.termBufferLength());
@@ -77,16 +72,9 @@ public final class LogPageReclaimer {
         final long termEnd = (from | (termLength - 1)) + 1;
         final long to = Math.min(Math.min(applied - MARGIN_BYTES, from + MAX_STEP_BYTES), termEnd) & -MARGIN_BYTES;
         if (to > from) {
-            free(from, to - from, termLength);
-            free(from - termLength, to - from, termLength);
+            ring.free(from, to);
+            ring.free(from - termLength, to - termLength);
             freedPosition = to;
-        }
-    }
-
-    private void free(final long position, final long length, final int termLength) {
-        final long term = position < 0 ? 0 : terms[(int) (position / termLength % terms.length)];
-        if (term != 0) {
-            MemoryPages.punchHole(WholePages.within(term + position % termLength, length));
         }
     }
 }

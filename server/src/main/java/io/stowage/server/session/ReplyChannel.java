@@ -26,6 +26,7 @@ public final class ReplyChannel {
     private final DirectBuffer prefix;
     private final ReplyQueue queue;
     private @Nullable ExclusivePublication publication;
+    private @Nullable ReplyPageReclaimer pages;
     private @Nullable LocalTarget local;
     private long registrationId = Aeron.NULL_VALUE;
     private boolean queueUsed;
@@ -72,6 +73,7 @@ public final class ReplyChannel {
     public boolean pollOpening(final Aeron aeron) {
         try {
             publication = aeron.getExclusivePublication(registrationId);
+            pages = publication == null ? null : new ReplyPageReclaimer(publication);
             return true;
         } catch (final RegistrationException refusedByDriver) {
             registrationId = Aeron.NULL_VALUE;
@@ -137,13 +139,16 @@ public final class ReplyChannel {
 
     /**
      * Returns the reply queue's buffer to the pool if the queue is empty and nothing was queued since the previous
-     * call. The delay lets bursts reuse it.
+     * call. The delay lets bursts reuse it. Also frees the shared memory of old replies.
      */
-    public void tick() {
+    public void tick(final long nowMs) {
         if (queue.isEmpty() && !queueUsed) {
             queue.release();
         }
         queueUsed = false;
+        if (pages != null) {
+            pages.tick(nowMs);
+        }
     }
 
     /**
@@ -182,8 +187,8 @@ public final class ReplyChannel {
             return SendOutcome.TOO_LONG;
         }
         final long position = prefixLength == 0
-                ? target.offer(buffer, offset, length)
-                : target.offer(prefix, 0, prefixLength, buffer, offset, length, null);
+                ? target.offer(buffer, offset, length, pages)
+                : target.offer(prefix, 0, prefixLength, buffer, offset, length, pages);
         if (position > 0) {
             return SendOutcome.SENT;
         }

@@ -250,7 +250,7 @@ public final class StowageService implements ClusteredService {
                 scheduleTick(timestamp + ctx.tickIntervalMs());
                 closeRefusedSessions(timestamp);
                 replies().closeMarkedSessions();
-                replies().tick();
+                replies().tick(timestamp);
                 beginSnapshotIfDue(timestamp);
             }
         } catch (final RuntimeException | Error e) {

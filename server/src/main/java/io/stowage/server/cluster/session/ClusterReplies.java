@@ -241,12 +241,12 @@ public final class ClusterReplies implements ReplySink {
         }
     }
 
-    /** Frees the memory of reply queues that have not been used recently. */
-    public void tick() {
+    /** Frees the memory of old replies, and of reply queues that have not been used recently. */
+    public void tick(final long nowMs) {
         for (int i = 0; i < sessions.size(); i++) {
             final ReplyChannel replies = sessions.at(i).replies();
             if (replies != null) {
-                replies.tick();
+                replies.tick(nowMs);
             }
         }
     }
