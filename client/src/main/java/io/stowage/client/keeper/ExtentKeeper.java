@@ -8,7 +8,6 @@ import io.stowage.client.internal.access.InProcessServer;
 import io.stowage.client.internal.frame.Refusal;
 import io.stowage.client.keeper.internal.Keeper;
 import io.stowage.client.keeper.internal.KeeperInterceptor;
-import io.stowage.client.keeper.internal.WarmUp;
 import io.stowage.client.keeper.internal.allocation.Stock;
 import io.stowage.client.keeper.internal.basics.KeeperSettings;
 import io.stowage.client.keeper.internal.replicas.ReplicaLink;
@@ -63,7 +62,6 @@ public final class ExtentKeeper implements AutoCloseable {
     private volatile @Nullable Thread pollingThread;
 
     private ExtentKeeper(final Context context, final boolean isBlocking) {
-        WarmUp.startOnce();
         final SessionContext session = context.session;
         interceptor = InProcessServer.of(session) instanceof KeeperInterceptor testKit ? testKit : null;
         context.options.clock = session.nanoClock();
@@ -666,7 +664,7 @@ public final class ExtentKeeper implements AutoCloseable {
          * round trip, even while the server is unreachable.
          *
          * <p>A stock covers about 20 seconds of recent demand, with a minimum of 64 extents for an hour after its last
-         * use. It shrinks to nothing as the pool fills. Below feature level 4 there is no stock.
+         * use. It shrinks to nothing as the pool fills.
          *
          * @param maxExtents the limit for all stocks together; 0 disables prefetching.
          * @param maxBytes the limit for the nominal size of all their segments; 0 disables prefetching.

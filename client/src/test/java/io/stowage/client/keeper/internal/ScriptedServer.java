@@ -29,7 +29,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 
 /**
- * Answers the keeper of the {@link WarmUp}, in memory. It accepts every command, and grants every copy. Each reply
+ * Answers a keeper, in memory. It accepts every command, and grants every copy. Each reply
  * starts as zeros, which mean success.
  */
 final class ScriptedServer implements FrameSink {
@@ -106,7 +106,7 @@ final class ScriptedServer implements FrameSink {
                     .rack(chunk)
                     .zone(1)
                     .pool(1)
-                    .capacityBytes(2 * WarmUp.EXTENTS * SEGMENT_BYTES)
+                    .capacityBytes(2_048 * SEGMENT_BYTES)
                     .health(chunk == lostChunk ? Health.LOST : Health.HEALTHY);
         }
     }
