@@ -14,7 +14,6 @@ import io.stowage.server.config.HostConfig;
 import io.stowage.server.config.Key;
 import io.stowage.server.health.MemberCensus;
 import io.stowage.server.host.HostDirectory;
-import io.stowage.server.journal.JournalException;
 import io.stowage.server.lifecycle.ServerException;
 import io.stowage.server.snapshot.LimitsFile;
 import io.stowage.server.snapshot.OutgoingBackup;
@@ -69,7 +68,7 @@ final class ClusterRequests implements AutoCloseable {
             return refused.answer();
         } catch (final StowageException ownSessionFailed) {
             return Refused.busy(String.valueOf(ownSessionFailed.getMessage())).answer();
-        } catch (final ServerException | SnapshotException | JournalException failed) {
+        } catch (final ServerException | SnapshotException failed) {
             return conflict(String.valueOf(failed.getMessage())).answer();
         }
     }
@@ -104,26 +103,14 @@ final class ClusterRequests implements AutoCloseable {
     }
 
     private ApiResponse makeBackup() {
-        if (host.context() instanceof ClusterMemberContext member && !member.isJournalOn()) {
-            throw conflict("a backup over TLS is made from the leader's journal, and cluster.journal is false there;"
-                    + " run 'stowage cluster backup' on a member instead");
-        }
-        final long position;
+        // Only a leader answers. Its state then has every command that was acknowledged before.
         try (BlockingOperator operator = BlockingOperator.connect(
                 host.newSession(Role.OPERATOR), limits.timeout().toNanos())) {
-            position = operator.status().position();
+            operator.status();
         }
         final Limits written = LimitsFile.read(host.context().directory());
         final Limits used = written == null ? host.context().config().limits() : written;
-        SnapshotFile made;
-        try {
-            made = backup.make(used, position);
-        } catch (final JournalException e) {
-            if (host.context() instanceof ClusterMemberContext) {
-                host.storage().replaceJournal(String.valueOf(e.getMessage()));
-            }
-            made = backup.make(used, position);
-        }
+        final SnapshotFile made = backup.make(host.engineThread());
         final ObjectNode reply =
                 ok().put("position", made.position()).put("bytes", made.bytes()).put("configuration", configuration);
         reply.put("history", HostDirectory.history(host.context().directory()));

@@ -8,6 +8,9 @@ import io.stowage.codecs.StatusReplyEncoder;
 import io.stowage.engine.Engine;
 import io.stowage.engine.command.ReplySink;
 import java.util.Arrays;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -46,6 +49,7 @@ public final class StateQueries {
                 final Role role, final int id, final DirectBuffer buffer, final int offset, final int length) {}
     };
 
+    private final Queue<CompletableFuture<Engine>> visits = new ConcurrentLinkedQueue<>();
     private int queryLength;
     private int replyLength;
 
@@ -82,12 +86,21 @@ public final class StateQueries {
         return replyLength == 0 ? null : new UnsafeBuffer(Arrays.copyOf(reply.byteArray(), replyLength));
     }
 
+    /** Has the engine thread complete the future between two entries. Dependent actions therefore run on that thread. */
+    public void visit(final CompletableFuture<Engine> request) {
+        visits.add(request);
+        wakeEngine.run();
+    }
+
     /**
-     * Answers the pending query, if any. Call on the engine thread; without a query it costs one memory read.
+     * Answers the pending query, if any. Call on the engine thread; without a query it only reads memory.
      *
      * @return 1 if there was a query, otherwise 0.
      */
     public int answer(final Engine engine) {
+        if (!visits.isEmpty()) {
+            visits.remove().complete(engine);
+        }
         if (stage.getAcquire() != SUBMITTED || !stage.compareAndSet(SUBMITTED, RUNNING)) {
             return 0;
         }

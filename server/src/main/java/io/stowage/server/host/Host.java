@@ -263,6 +263,7 @@ public final class Host {
             listenerContext.events(status.events());
             listenerContext.pages(pages);
             listenerContext.storage(status.storage);
+            listenerContext.engineThread(status.queries()::visit);
             final TlsListener listener = keep(TlsListener.open(endpoint.address(), listenerContext, relay));
             authenticationMonitor.watch(listener);
             status.tls(listener);

@@ -1,23 +1,21 @@
 package io.stowage.server.snapshot;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.state.Limits;
-import io.stowage.server.replay.JournalReplay;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot that a client downloads as a backup. It is made by replaying the host's journal into a second engine, so clients are not paused. A host keeps
- * one at a time, until its last byte is read or the next one is made. Thread-safe.
+ * A snapshot that a client downloads as a backup. A host keeps one at a time, until its last byte is read or the next
+ * one is made. Thread-safe.
  */
 public final class OutgoingBackup implements AutoCloseable {
-    private static final long JOURNAL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long ENGINE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Path directory;
     private final Path file;
@@ -29,27 +27,22 @@ public final class OutgoingBackup implements AutoCloseable {
     }
 
     /**
-     * Writes a snapshot for a client to download, by replaying the journal into a second engine. Replaces any previous
-     * one.
+     * Writes the current state for a client to download, without pausing the engine. Replaces any previous backup.
      *
-     * @param position the log position that it must include; this waits up to ten seconds for a member's journal, which
-     *     may lag.
-     * @throws SnapshotException if the journal does not reach the position, or the file cannot be written.
+     * @param engineThread has the engine's thread complete a future with the engine.
+     * @throws SnapshotException if that thread does not respond, or the file cannot be written.
      */
-    public synchronized SnapshotFile make(final Limits limits, final long position) {
+    public synchronized SnapshotFile make(final Consumer<CompletableFuture<Engine>> engineThread) {
         close();
-        try (Engine engine = new SnapshotStore(directory).restore(limits).engine()) {
-            final long deadlineNs = System.nanoTime() + JOURNAL_TIMEOUT_NS;
-            // A journal that has just been replaced is empty, and its snapshot is enough.
-            while (engine.position() < position) {
+        final long deadlineNs = System.nanoTime() + ENGINE_TIMEOUT_NS;
+        try (SnapshotIntake intake = new SnapshotIntake(directory)) {
+            final long position = intake.capture(engineThread, () -> {
                 if (System.nanoTime() - deadlineNs > 0) {
-                    throw new SnapshotException("the leader's journal ends at position " + engine.position()
-                            + ", but its state is at " + position + "; check its free disk space and its log");
+                    throw new SnapshotException("the server's engine does not respond; check its log");
                 }
-                LockSupport.parkNanos(PAUSE_NS);
-                JournalReplay.run(directory, engine);
-            }
-            final SnapshotFile made = SnapshotStore.publish(engine, file);
+            });
+            intake.moveTo(file);
+            final SnapshotFile made = new SnapshotFile(file, position, intake.length());
             current = made;
             return made;
         }

@@ -2,6 +2,7 @@ package io.stowage.server.snapshot;
 
 import io.stowage.codecs.wire.FileErrors;
 import io.stowage.engine.Engine;
+import io.stowage.engine.snapshot.FrozenState;
 import io.stowage.engine.snapshot.SnapshotCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,6 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -23,6 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class SnapshotIntake implements AutoCloseable {
     private static final int BUFFER_LENGTH = 1 << 20;
+    private static final long POLL_NS = 10_000_000;
 
     private final SnapshotStore store;
     private final Path file;
@@ -98,6 +103,30 @@ public final class SnapshotIntake implements AutoCloseable {
         }
     }
 
+    /**
+     * Receives the state of a running engine, and returns its position. The engine's thread only freezes the state.
+     *
+     * @param engineThread has that thread complete a future with the engine.
+     * @param whileWaiting may throw to give up.
+     */
+    long capture(final Consumer<CompletableFuture<Engine>> engineThread, final Runnable whileWaiting) {
+        final CompletableFuture<Engine> request = new CompletableFuture<>();
+        final CompletableFuture<FrozenState> frozen = request.thenApply(Engine::freeze);
+        try {
+            engineThread.accept(request);
+            while (!frozen.isDone()) {
+                whileWaiting.run();
+                LockSupport.parkNanos(POLL_NS);
+            }
+            frozen.join().writeTo(this::add);
+        } finally {
+            // The engine may still answer a request that was given up.
+            final var _ = frozen.thenAccept(FrozenState::close);
+        }
+        addHashes(request.join());
+        return frozen.join().position();
+    }
+
     /** Completes a snapshot that was taken without hashes, and returns its state hash. The engine is not changed. */
     public long addHashes(final Engine engine) {
         return read(snapshot -> engine.snapshotHashes(snapshot, this::overwrite));
@@ -141,7 +170,10 @@ public final class SnapshotIntake implements AutoCloseable {
      * @throws SnapshotException if it cannot be renamed.
      */
     public void publish(final long position) {
-        final Path target = store.file(position);
+        moveTo(store.file(position));
+    }
+
+    void moveTo(final Path target) {
         try {
             Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
             SnapshotWriter.forceParent(target);

@@ -1,7 +1,6 @@
 package io.stowage.server.snapshot;
 
 import io.stowage.engine.Engine;
-import io.stowage.engine.snapshot.FrozenState;
 import io.stowage.engine.snapshot.SnapshotCheck;
 import io.stowage.engine.state.Limits;
 import io.stowage.server.journal.JournalDurability;
@@ -11,8 +10,6 @@ import io.stowage.server.replay.JournalReplay;
 import io.stowage.server.replay.ReplayProgress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -24,8 +21,6 @@ import java.util.function.Supplier;
  * whatever the server's sync level.
  */
 public final class SnapshotMaker {
-    private static final long POLL_NS = 10_000_000;
-
     private final Path home;
     private final SnapshotStore store;
     private final Supplier<SnapshotStore.Restored> start;
@@ -89,27 +84,12 @@ public final class SnapshotMaker {
      */
     public static Result copy(final Path home, final StorageStatus storage, final ReplayProgress progress) {
         final SnapshotStore store = new SnapshotStore(home);
-        final CompletableFuture<Engine> request = new CompletableFuture<>();
-        final CompletableFuture<FrozenState> frozen = request.thenApply(Engine::freeze);
         try (SnapshotIntake file = new SnapshotIntake(home)) {
-            storage.snapshotRequests.add(request);
-            while (!frozen.isDone()) {
-                progress.onProgress(0, 0, 0);
-                LockSupport.parkNanos(POLL_NS);
-            }
-            try (FrozenState state = frozen.join()) {
-                state.writeTo(file::add);
-            }
-            final long position = frozen.join().position();
-            final SnapshotFile copied = new SnapshotFile(store.file(position), position, file.length());
+            final long position = file.capture(storage.snapshotRequests::add, () -> progress.onProgress(0, 0, 0));
             JournalDurability.force(home, store.newestPosition());
-            file.addHashes(request.join());
             final long stateHash = file.read(snapshot -> SnapshotCheck.stateHash(snapshot, 0));
-            file.publish(copied.position());
-            return new Result(copied, stateHash, 0, List.of());
-        } finally {
-            // The engine may still answer a request that was given up.
-            final var _ = frozen.thenAccept(FrozenState::close);
+            file.publish(position);
+            return new Result(new SnapshotFile(store.file(position), position, file.length()), stateHash, 0, List.of());
         }
     }
 

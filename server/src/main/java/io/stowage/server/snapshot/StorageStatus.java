@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** What a server knows of damage in stored data, of snapshots and of backups, shared between threads. */
@@ -57,14 +56,6 @@ public final class StorageStatus {
 
     public void onBackup() {
         lastBackupMs.set(System.currentTimeMillis());
-    }
-
-    /** Has the member start a new journal from its state in memory, and waits up to ten seconds for that. */
-    public void replaceJournal(final String why) {
-        journalDamage.set(why);
-        for (int ms = 0; ms < 10_000 && journalDamage.get() != null; ms++) {
-            LockSupport.parkNanos(1_000_000);
-        }
     }
 
     public boolean isDamaged() {

@@ -7,6 +7,7 @@ import io.stowage.client.StowageClient;
 import io.stowage.client.internal.address.ServerChannel;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.wire.DriverTime;
+import io.stowage.engine.Engine;
 import io.stowage.server.datagram.DatagramHost;
 import io.stowage.server.datagram.DatagramLink;
 import io.stowage.server.encryption.MemberStreams;
@@ -15,7 +16,9 @@ import io.stowage.server.http.Route;
 import io.stowage.server.snapshot.StorageStatus;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +102,7 @@ public final class ListenerHost implements AutoCloseable {
     private volatile int port;
     private volatile boolean awaitsEngine;
     private volatile StorageStatus storage = new StorageStatus();
+    private volatile Consumer<CompletableFuture<Engine>> engineThread = _ -> {};
     private volatile Map<String, Route> pages = Map.of();
     private volatile @Nullable EventHistory events;
     private @Nullable Aeron aeron;
@@ -132,6 +136,15 @@ public final class ListenerHost implements AutoCloseable {
 
     public UUID clusterId() {
         return clusterId;
+    }
+
+    public void engineThread(final Consumer<CompletableFuture<Engine>> value) {
+        engineThread = value;
+    }
+
+    /** Returns how to have the engine's thread complete a future with the engine. */
+    public Consumer<CompletableFuture<Engine>> engineThread() {
+        return engineThread;
     }
 
     public void pages(final Map<String, Route> value) {

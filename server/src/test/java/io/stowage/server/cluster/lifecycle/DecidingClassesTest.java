@@ -21,7 +21,7 @@ class DecidingClassesTest {
             + "|java\\.util\\.concurrent\\.(TimeUnit|CompletableFuture|Future)(\\$.*)?";
 
     private static final String IMPURE_METHODS = ".*(\\.(sleep|wait|timedWait|\\w+Async|orTimeout)|Future\\.(get|join)"
-            + "|ClusterIdentity\\.(read|write|restored)|StorageStatus\\.(onBackup|replaceJournal))\\(.*";
+            + "|ClusterIdentity\\.(read|write|restored)|StorageStatus\\.onBackup)\\(.*";
 
     @Test
     void shouldUseNothingThatBlocksOrDependsOnTheMachine() {
