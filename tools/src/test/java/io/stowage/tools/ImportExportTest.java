@@ -2,11 +2,14 @@ package io.stowage.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.tools.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +51,45 @@ class ImportExportTest {
         assertThat(Cli.run("export", home).text().lines()).containsExactlyElementsOf(STATE);
         assertThat(Cli.run("import", file.toString(), "--dir", home).errorLine(ExitCode.FAILED))
                 .contains("holds a state already");
+    }
+
+    @Test
+    void shouldImportAnExportWhoseReportIsTooLongForOneLine() throws IOException {
+        final int chunks = 7_500;
+        final StringBuilder lines = new StringBuilder();
+        for (int chunk = 1; chunk <= chunks; chunk++) {
+            lines.append("{'command':'registerChunk','chunk':%d,'ip':'10.0.0.%d','port':%d}\n"
+                    .formatted(chunk, 1 + chunk % 200, chunk));
+        }
+        lines.append(
+                "{'command':'connectEm','em':7,'incarnation':1}\n{'command':'reportSpaceBegin','em':7,'version':5}\n");
+        long checksum = 0;
+        for (int chunk = 1; chunk <= chunks; chunk++) {
+            final StringJoiner rows = new StringJoiner(",");
+            for (int kind = 0; kind < 8; kind++) {
+                rows.add("{'chunk':%d,'tier':'%s','provision':'%s','priority':'%s','segments':1,'bytes':%d}"
+                        .formatted(
+                                chunk,
+                                SpaceClass.tier(kind),
+                                SpaceClass.provision(kind),
+                                SpaceClass.priority(kind),
+                                chunk + kind));
+                checksum += ReportChecksum.ofRow(chunk, kind, 1, chunk + kind, 0, 0);
+            }
+            lines.append("{'command':'reportSpaceRows','em':7,'version':5,'rows':[%s]}\n".formatted(rows));
+        }
+        lines.append("{'command':'reportSpaceEnd','em':7,'version':5,'rowCount':%d,'checksum':%d}"
+                .formatted(8 * chunks, checksum));
+        final String export = Cli.run(
+                        "export",
+                        imported("first", lines.toString().replace('\'', '"')).toString())
+                .text();
+
+        assertThat(export.split("segments", -1)).hasSize(8 * chunks + 1);
+        assertThat(Cli.run("export", imported("second", export).toString())
+                        .text()
+                        .equals(export))
+                .isTrue();
     }
 
     @Test

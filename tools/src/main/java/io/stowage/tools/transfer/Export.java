@@ -1,6 +1,7 @@
 package io.stowage.tools.transfer;
 
 import io.stowage.client.space.SpaceClass;
+import io.stowage.codecs.wire.ReportChecksum;
 import io.stowage.common.journal.CommandSchema;
 import io.stowage.common.text.Json;
 import io.stowage.common.text.ToolException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,6 +42,11 @@ import picocli.CommandLine.Spec;
 public final class Export implements Runnable {
     private static final String DEFAULT_POOL = "default";
     private static final int LAST_PORT = 65_534;
+
+    /** An import limits the length of a line, so a larger report is written in fragments. */
+    private static final int MAX_ROWS_IN_ONE_LINE = 16_384;
+
+    private static final int ROWS_PER_FRAGMENT = 256;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -123,34 +130,65 @@ public final class Export implements Runnable {
                     "pool",
                     of(pools.getOrDefault(of(chunk, "pool"), Map.of("name", DEFAULT_POOL)), "name"));
         }
-        final Map<Integer, List<Object>> holdings = new TreeMap<>();
+        final Map<Integer, List<Holding>> holdings = new TreeMap<>();
         engine.visitHoldings((em, chunk, spaceClass, segments, bytes, rxSegments, rxBytes) -> holdings.computeIfAbsent(
                         em, none -> new ArrayList<>())
-                .add(Json.with("chunk", Integer.toUnsignedLong(chunk))
-                        .with("tier", SpaceClass.tier(spaceClass).name())
-                        .with("provision", SpaceClass.provision(spaceClass).name())
-                        .with("priority", SpaceClass.priority(spaceClass).name())
-                        .with("segments", segments)
-                        .with("bytes", bytes)
-                        .with("rxSegments", rxSegments)
-                        .with("rxBytes", rxBytes)));
+                .add(new Holding(chunk, spaceClass, segments, bytes, rxSegments, rxBytes)));
         for (final Map<String, String> em :
                 listing.rows(engine, StateListing.Kind.EM).values()) {
             final long id = Long.parseLong(of(em, "em"));
             printCommand(terminal, "connectEm", "em", id, "incarnation", Long.parseLong(of(em, "incarnation")));
-            printCommand(
+            printReport(
                     terminal,
-                    "reportSpace",
-                    "em",
                     id,
-                    "version",
                     Math.max(1, Long.parseLong(of(em, "lastVersion"))),
-                    "rows",
                     holdings.getOrDefault((int) id, List.of()));
         }
         engine.access()
                 .visitRevocations(
                         (kind, subject) -> printCommand(terminal, "revoke", "kind", kind.name(), "subject", subject));
+    }
+
+    private record Holding(int chunk, int spaceClass, long segments, long bytes, long rxSegments, long rxBytes) {
+        Json.Fields json() {
+            return Json.with("chunk", Integer.toUnsignedLong(chunk))
+                    .with("tier", SpaceClass.tier(spaceClass).name())
+                    .with("provision", SpaceClass.provision(spaceClass).name())
+                    .with("priority", SpaceClass.priority(spaceClass).name())
+                    .with("segments", segments)
+                    .with("bytes", bytes)
+                    .with("rxSegments", rxSegments)
+                    .with("rxBytes", rxBytes);
+        }
+
+        long checksum() {
+            return ReportChecksum.ofRow(chunk, spaceClass, segments, bytes, rxSegments, rxBytes);
+        }
+    }
+
+    private static void printReport(
+            final Terminal terminal, final long em, final long version, final List<Holding> holdings) {
+        final List<Json.Fields> rows = holdings.stream().map(Holding::json).toList();
+        if (rows.size() <= MAX_ROWS_IN_ONE_LINE) {
+            printCommand(terminal, "reportSpace", "em", em, "version", version, "rows", rows);
+            return;
+        }
+        printCommand(terminal, "reportSpaceBegin", "em", em, "version", version);
+        rows.stream()
+                .gather(Gatherers.windowFixed(ROWS_PER_FRAGMENT))
+                .forEach(part -> printCommand(terminal, "reportSpaceRows", "em", em, "version", version, "rows", part));
+        final long checksum = holdings.stream().mapToLong(Holding::checksum).sum();
+        printCommand(
+                terminal,
+                "reportSpaceEnd",
+                "em",
+                em,
+                "version",
+                version,
+                "rowCount",
+                rows.size(),
+                "checksum",
+                checksum);
     }
 
     /**
