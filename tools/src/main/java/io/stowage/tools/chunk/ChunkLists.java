@@ -176,7 +176,7 @@ public final class ChunkLists {
             final int chunk = named.chunk(operator);
             final ChunkRow found = FleetSearch.chunk(fleet, chunk);
             final List<SpaceRow> spaceRows = operator.space(chunk);
-            final RemovalCost removal = RemovalCost.of(operator, chunk);
+            final RemovalCost removal = RemovalCost.of(chunk, fleet.chunks(), spaceRows);
             final ChunkLoads loads = new ChunkLoads(fleet.chunks(), spaceRows);
             final Map<String, @Nullable Object> json = json(found, null, fleet, loads);
             json.put("space", spaceRows.stream().map(Rows::space).toList());

@@ -67,7 +67,7 @@ final class FormerId {
      * in use.
      */
     private void requireEmpty(final int chunk) {
-        final RemovalCost held = RemovalCost.of(operator, chunk);
+        final RemovalCost held = RemovalCost.of(chunk, operator.chunks(), operator.space(chunk));
         if (held.segments() > 0 || held.pendingBytes() > 0) {
             throw new ToolException("that is the address of chunk " + chunk
                     + ", which holds data, and nothing was changed; choose a free port");

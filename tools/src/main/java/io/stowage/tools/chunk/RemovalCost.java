@@ -1,6 +1,5 @@
 package io.stowage.tools.chunk;
 
-import io.stowage.client.blocking.BlockingQueries;
 import io.stowage.client.blocking.ChunkRow;
 import io.stowage.client.blocking.SpaceRow;
 import io.stowage.codecs.AdminState;
@@ -10,8 +9,6 @@ import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,32 +20,27 @@ import org.jspecify.annotations.Nullable;
  * @param freeElsewhere the free bytes on the pool's other healthy chunks.
  */
 record RemovalCost(long segments, long bytes, long pendingBytes, long freeElsewhere) {
-    static RemovalCost of(final BlockingQueries operator, final int chunk) {
-        final List<ChunkRow> chunks = operator.chunks();
+    /** Computes the cost from all chunks, and the space of this one. */
+    static RemovalCost of(final int chunk, final List<ChunkRow> chunks, final List<SpaceRow> space) {
         final ChunkRow own = chunks.stream()
                 .filter(row -> row.chunk() == chunk)
                 .findFirst()
                 .orElseThrow(() -> new ToolException("no chunk " + chunk + "; 'stowage chunk list' shows all"));
-        final Set<Integer> others = chunks.stream()
+        final long freeElsewhere = chunks.stream()
                 .filter(row -> row.chunk() != chunk
                         && row.pool() == own.pool()
                         && row.adminState() == AdminState.IN_USE
                         && row.health() == Health.HEALTHY)
-                .map(ChunkRow::chunk)
-                .collect(Collectors.toSet());
+                .mapToLong(row -> Math.max(0, row.capacityBytes() - row.capacityAllocated())
+                        + Math.max(0, row.performanceBytes() - row.performanceAllocated()))
+                .sum();
         long segments = 0;
         long bytes = 0;
         long pendingBytes = 0;
-        long freeElsewhere = 0;
-        for (final SpaceRow row : operator.space()) {
-            if (row.chunk() == chunk) {
-                segments += row.segments();
-                bytes += row.thick() + row.thinNominal();
-                pendingBytes +=
-                        row.thickPending() + row.thinPending() + row.thickRx() + row.thinRx() + row.prefetched();
-            } else if (others.contains(row.chunk())) {
-                freeElsewhere += row.free();
-            }
+        for (final SpaceRow row : space) {
+            segments += row.segments();
+            bytes += row.thick() + row.thinNominal();
+            pendingBytes += row.thickPending() + row.thinPending() + row.thickRx() + row.thinRx() + row.prefetched();
         }
         return new RemovalCost(segments, bytes, pendingBytes, freeElsewhere);
     }

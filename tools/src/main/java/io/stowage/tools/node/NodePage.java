@@ -42,7 +42,11 @@ final class NodePage {
         final List<ChunkRow> chunks = fleet.chunks().stream()
                 .filter(chunk -> chunk.node() == node.node())
                 .toList();
-        final ChunkLoads loads = new ChunkLoads(fleet.chunks(), operator.space());
+        final ChunkLoads loads = new ChunkLoads(
+                fleet.chunks(),
+                chunks.stream()
+                        .flatMap(chunk -> operator.space(chunk.chunk()).stream())
+                        .toList());
         final Listing<ChunkRow> all = ChunkLists.listing(chunks, fleet, loads, operator);
         final List<Column<ChunkRow>> columns = all.columns().stream()
                 .filter(column -> !NODE_COLUMNS.contains(column.title()))

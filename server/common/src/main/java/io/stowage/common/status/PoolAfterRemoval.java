@@ -14,14 +14,22 @@ import io.stowage.codecs.CommandHeaderEncoder;
 import io.stowage.codecs.ConfigKey;
 import io.stowage.codecs.Health;
 import io.stowage.codecs.MessageHeaderEncoder;
+import io.stowage.codecs.Priority;
+import io.stowage.codecs.Provision;
+import io.stowage.codecs.ResultCode;
 import io.stowage.codecs.Role;
 import io.stowage.codecs.Tier;
-import io.stowage.common.text.Json;
+import io.stowage.codecs.wire.IpAddresses;
+import io.stowage.codecs.wire.KeepAliveWriter;
+import io.stowage.codecs.wire.ReserveForAllocationWriter;
+import io.stowage.codecs.wire.SpaceClasses;
+import io.stowage.codecs.wire.SpaceRowsWriter;
 import io.stowage.common.text.Text;
+import io.stowage.engine.Engine;
+import io.stowage.engine.local.LocalEngine;
+import io.stowage.engine.local.Sender;
 import io.stowage.engine.state.FeatureLevel;
 import io.stowage.engine.state.Limits;
-import io.stowage.scenario.EngineTarget;
-import io.stowage.scenario.ScenarioRunner;
 import io.stowage.server.health.Fleet;
 import io.stowage.server.health.MinSpread;
 import io.stowage.server.health.SurvivalSpace;
@@ -32,15 +40,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Computes how much new data a pool would accept after some chunks are removed. To apply the real rules, it runs an
  * in-process engine with the cluster's settings and the remaining chunks, either empty or with a given usage.
  */
 public final class PoolAfterRemoval {
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final long SESSION_ID = 1;
+    private static final long START_MS = 1_700_000_000_000L;
 
+    private final Sender operator = new Sender(Role.OPERATOR, 0, 0, SESSION_ID);
+    private final Sender em = new Sender(Role.EXTENT_MANAGER, 1, 1, SESSION_ID);
     private final Fleet fleet;
     private final List<ConfigRow> config;
     private final List<ChunkRow> remaining;
@@ -131,30 +141,20 @@ public final class PoolAfterRemoval {
     public @Nullable HeadroomRow headroom(final Tier tier, final int widest, final Map<Integer, Long> heldBytes) {
         final int count = Math.max(Limits.small().chunks(), remaining.size());
         final Limits limits = new Limits(count, 3 * count, 1, count, 1, count, count, count);
-        try (EngineTarget engine = new EngineTarget(limits, false)) {
-            final ScenarioRunner runner = new ScenarioRunner(engine);
+        try (LocalEngine engine = new LocalEngine(new Engine(limits, FeatureLevel.NEWEST), START_MS).start(1, 1, 1)) {
             config.stream()
                     // The engine would not know the layouts in use, so the rule is applied separately.
                     .filter(row -> row.changed() && row.key() != ConfigKey.SURVIVE_LOSS_OF)
-                    .forEach(row -> runner.runLine(
-                            Json.line(Json.object("command", "setConfig", "key", row.key(), "value", row.value()))));
-            final List<Map<String, @Nullable Object>> held = new ArrayList<>();
-            for (int i = 0; i < remaining.size(); i++) {
-                register(runner, remaining.get(i), i + 1, tier);
-                final long bytes = heldBytes.getOrDefault(remaining.get(i).chunk(), 0L);
-                if (bytes > 0) {
-                    held.add(Json.object(
-                            "chunk", i + 1, "tier", tier, "provision", "THICK", "segments", 1, "bytes", bytes));
-                }
-            }
-            runner.runLine("{\"command\":\"connectEm\",\"em\":1,\"incarnation\":1}");
-            final String granted = runner.runLine("{\"command\":\"reserveForAllocation\",\"em\":1,\"version\":1,"
-                    + "\"items\":[{\"tier\":\"" + tier + "\",\"provision\":\"THICK\",\"extents\":1,\"segmentBytes\":1,"
-                    + "\"replicas\":" + widest + "}]}");
-            if (!isOk(granted)
-                    || (!held.isEmpty()
-                            && !isOk(runner.runLine(Json.line(
-                                    Json.object("command", "reportSpace", "em", 1, "version", 2, "rows", held)))))) {
+                    .forEach(row -> engine.configure(operator, row.key(), row.value()));
+            final int[] ids = remaining.stream()
+                    .mapToInt(chunk -> register(engine, chunk, tier))
+                    .toArray();
+            final int thick = SpaceClasses.of(tier, Provision.THICK, Priority.NORMAL);
+            engine.connectEm(em);
+            final ReserveForAllocationWriter request = engine.allocation(em, 1);
+            request.item(thick).extents(1).segmentBytes(1).replicas((short) widest);
+            if (engine.submit(request.encodedLength()) != ResultCode.OK
+                    || (!heldBytes.isEmpty() && !report(engine, ids, thick, heldBytes))) {
                 return null;
             }
             return new CapacityQueries(queries(engine))
@@ -165,36 +165,44 @@ public final class PoolAfterRemoval {
         }
     }
 
-    private static boolean isOk(final String reply) {
-        return JSON.readTree(reply).path("result").asString("").equals("OK");
+    private boolean report(
+            final LocalEngine engine, final int[] ids, final int spaceClass, final Map<Integer, Long> heldBytes) {
+        engine.reportBegin(em, 2);
+        long checksum = 0;
+        int rowCount = 0;
+        for (int i = 0; i < ids.length; i++) {
+            final long bytes = heldBytes.getOrDefault(remaining.get(i).chunk(), 0L);
+            if (bytes > 0) {
+                final SpaceRowsWriter rows = engine.reportRows(em, 2);
+                checksum += rows.row(ids[i], spaceClass, 1, bytes, 0, 0);
+                engine.submit(rows.encodedLength());
+                rowCount++;
+            }
+        }
+        return engine.reportEnd(em, 2, rowCount, checksum) == ResultCode.OK;
     }
 
-    private static BlockingQueries queries(final EngineTarget engine) {
+    private BlockingQueries queries(final LocalEngine engine) {
         return BlockingQueries.over((frame, length) -> {
-            new CommandHeaderEncoder()
-                    .wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH)
-                    .clusterHigh(engine.clusterHigh())
-                    .clusterLow(engine.clusterLow())
-                    .role(Role.OPERATOR);
-            return engine.exchange(frame, length);
+            engine.address(new CommandHeaderEncoder().wrap(frame, MessageHeaderEncoder.ENCODED_LENGTH), operator);
+            engine.send(SESSION_ID, frame, length);
+            return engine.reply();
         });
     }
 
-    private void register(final ScenarioRunner runner, final ChunkRow chunk, final int id, final Tier tier) {
+    /** Adds a healthy, empty chunk, and returns its new ID. */
+    private int register(final LocalEngine engine, final ChunkRow chunk, final Tier tier) {
         final NodeRow node = Objects.requireNonNull(fleet.node(chunk.node()), "asked for after its chunks");
-        runner.runLine(Json.line(Json.object(
-                "command", "registerNode",
-                "name", node.name(),
-                "dataIp", node.dataIp(),
-                "zone", node.zone(),
-                "rack", node.rack(),
-                "brick", node.brick())));
-        runner.runLine(Json.line(Json.object("command", "registerChunk", "ip", chunk.ip(), "port", chunk.port())));
-        runner.runLine(Json.line(Json.with("command", "keepAlive")
-                .with("chunk", id)
-                .with("incarnation", 1)
-                .with("fence", "none")
-                .with("tiers", Map.of(tier.name(), Map.of("total", capacity(chunk, tier))))));
+        engine.registerNode(
+                operator, IpAddresses.parse(node.dataIp()), node.name(), node.zone(), node.rack(), node.brick());
+        if (engine.registerChunk(operator, IpAddresses.parse(chunk.ip()), chunk.port(), "", 0, -1) != ResultCode.OK) {
+            return 0;
+        }
+        final int id = engine.registeredChunk();
+        final KeepAliveWriter alive = engine.keepAlive(new Sender(Role.CHUNK, id, 1, SESSION_ID), -1);
+        alive.tier(tier, capacity(chunk, tier));
+        engine.submit(alive.encodedLength());
+        return id;
     }
 
     static long capacity(final ChunkRow chunk, final Tier tier) {

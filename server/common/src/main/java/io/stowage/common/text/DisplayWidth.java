@@ -23,11 +23,17 @@ public final class DisplayWidth {
         {0x20000, 0x3FFFD}
     };
 
+    private static final int FIRST_COMBINING_MARK = 0x300;
+
     private DisplayWidth() {}
 
     /** Returns the width of one line, in columns. */
     public static int of(final String text) {
-        return text.codePoints().map(DisplayWidth::of).sum();
+        int width = 0;
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            width += of(text.codePointAt(i));
+        }
+        return width;
     }
 
     /** Returns the length, in chars, of the longest prefix that fits in the given number of columns. */
@@ -45,6 +51,9 @@ public final class DisplayWidth {
     }
 
     private static int of(final int codePoint) {
+        if (codePoint < FIRST_COMBINING_MARK) {
+            return 1;
+        }
         final int type = Character.getType(codePoint);
         final boolean isHangulVowelOrFinal = codePoint >= 0x1160 && codePoint <= 0x11FF;
         if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK || isHangulVowelOrFinal) {

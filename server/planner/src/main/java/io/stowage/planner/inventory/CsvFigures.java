@@ -5,9 +5,12 @@ import io.stowage.common.text.Text;
 import io.stowage.common.text.ToolException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,6 +61,18 @@ final class CsvFigures {
     /** A disk that a size cell names. */
     record Device(String name, long bytes) {}
 
+    /**
+     * A cell, parsed once for all rows that have its text.
+     *
+     * @param figureText its one figure, or more text if it has no known form.
+     * @param number the figure without its unit, or empty if it is no figure.
+     * @param digits the digits of the figure.
+     */
+    private record Cell(String undecorated, String figureText, String number, String unit, String digits) {}
+
+    private final Map<CsvColumn, Map<String, Cell>> cells = new EnumMap<>(CsvColumn.class);
+    private final Map<String, String> units = new HashMap<>();
+    private final Map<String, Long> sizes = new HashMap<>();
     private final InventoryFile file;
     private final CsvHeader header;
     private final List<CsvRow> rows;
@@ -88,22 +103,38 @@ final class CsvFigures {
     }
 
     private Stream<String> numbers(final CsvColumn column) {
-        return rows.stream()
-                .map(row -> figure(row, column))
-                .filter(Matcher::matches)
-                .map(figure -> figure.group(1));
+        return rows.stream().map(row -> cell(row, column).number()).filter(number -> !number.isEmpty());
+    }
+
+    private Cell cell(final CsvRow row, final CsvColumn column) {
+        return cells.computeIfAbsent(column, _ -> new HashMap<>())
+                .computeIfAbsent(header.cell(row, column), written -> parse(written, column));
+    }
+
+    private Cell parse(final String written, final CsvColumn column) {
+        final String plain = DECORATION.matcher(written).replaceAll("").strip();
+        final String text = column == header.size()
+                ? sizeFigure(withoutCount(plain))
+                : UsageCell.parse(plain, column).amount();
+        final Matcher figure = FIGURE.matcher(InventoryBuilder.key(text).replace('\u2019', '\''));
+        final boolean isFigure = figure.matches();
+        return new Cell(
+                plain,
+                text,
+                isFigure ? figure.group(1) : "",
+                isFigure ? figure.group(2) : "",
+                text.replaceAll("\\D", ""));
     }
 
     private String undecorated(final CsvRow row, final CsvColumn column) {
-        return DECORATION.matcher(header.cell(row, column)).replaceAll("").strip();
+        return cell(row, column).undecorated();
     }
 
-    /** Returns the one figure of a cell that is read, or more text if the cell has no known form. */
     private String figureText(final CsvRow row, final CsvColumn column) {
-        if (column != header.size()) {
-            return UsageCell.parse(undecorated(row, column), column).amount();
-        }
-        final String size = sizeText(row);
+        return cell(row, column).figureText();
+    }
+
+    private static String sizeFigure(final String size) {
         final Matcher twoUnits = TWO_UNITS.matcher(size);
         if (twoUnits.matches() && areEqual(twoUnits.group(1), twoUnits.group(2))) {
             return twoUnits.group(1);
@@ -126,10 +157,11 @@ final class CsvFigures {
                 || DeviceList.DEVICE.matcher(description).results().count() > 1;
     }
 
-    /** Returns a row's size cell without a leading number of disks. */
-    private String sizeText(final CsvRow row) {
-        final String cell = undecorated(row, header.size());
-        return isGroup(row) ? GROUP.matcher(cell).replaceFirst("$2") : cell;
+    /** Returns a size cell without a leading number of disks. */
+    private String withoutCount(final String cell) {
+        return !header.has(CsvColumn.DISKS) && isGroup(cell)
+                ? GROUP.matcher(cell).replaceFirst("$2")
+                : cell;
     }
 
     static boolean isGroup(final String cell) {
@@ -139,10 +171,6 @@ final class CsvFigures {
     /** Returns whether a row's size cell also gives its number of disks, which no other column may then do. */
     boolean isGroup(final CsvRow row) {
         return !header.has(CsvColumn.DISKS) && isGroup(undecorated(row, header.size()));
-    }
-
-    private Matcher figure(final CsvRow row, final CsvColumn column) {
-        return FIGURE.matcher(InventoryBuilder.key(figureText(row, column)).replace('\u2019', '\''));
     }
 
     /** Returns the disks of a size cell such as {@code sdb, sdc 3 TB}, or an empty list if the cell names none. */
@@ -214,7 +242,7 @@ final class CsvFigures {
             return Math.min(Inventory.MAX_BYTES, amount(row, CsvColumn.USED, 0))
                     + Math.min(Inventory.MAX_BYTES, amount(row, CsvColumn.FREE, 0));
         }
-        if (!sizeText(row).equals(figureText(row, header.size()))) {
+        if (!withoutCount(undecorated(row, header.size())).equals(figureText(row, header.size()))) {
             builder.note("The words after these sizes are ignored", "'" + header.cell(row, header.size()) + "'");
         }
         return read(row, header.size(), hints.unit(), "--unit TB or --unit TiB", 0);
@@ -262,7 +290,7 @@ final class CsvFigures {
 
     /** Returns a cell's relative rounding error: half a unit of its last digit, divided by its value. */
     double roundingError(final CsvRow row, final CsvColumn column) {
-        final String digits = figureText(row, column).replaceAll("\\D", "");
+        final String digits = cell(row, column).digits();
         return digits.isEmpty() ? 0 : 0.5 / Math.max(1, Double.parseDouble(digits));
     }
 
@@ -272,7 +300,9 @@ final class CsvFigures {
      */
     double usageErrorBytes(final CsvRow row, final CsvColumn column, final long capacityBytes) {
         final double capacityError =
-                header.has(header.size()) && figure(row, header.size()).matches() ? sizeError(row, header.size()) : 0;
+                header.has(header.size()) && !cell(row, header.size()).number().isEmpty()
+                        ? sizeError(row, header.size())
+                        : 0;
         final long bytes = amount(row, column, capacityBytes);
         if (isShare(row, column)) {
             final double usedBytes = (double) (column == CsvColumn.USED ? bytes : capacityBytes - bytes);
@@ -291,20 +321,18 @@ final class CsvFigures {
     }
 
     private double sizeError(final CsvRow row, final CsvColumn column) {
-        return roundingError(row, column)
-                / (figureText(row, column).replaceAll("\\D", "").length() == 1 ? 10 : 1);
+        return roundingError(row, column) / (cell(row, column).digits().length() == 1 ? 10 : 1);
     }
 
     /** Returns the unit of a cell, an option or the heading, in this order; empty if none has one. */
     private String unit(final CsvRow row, final CsvColumn column, final @Nullable String unitOption) {
-        final Matcher figure = figure(row, column);
-        final String cellUnit = figure.matches() ? figure.group(2) : "";
-        // French units use "o" (octets) for bytes.
-        return InventoryBuilder.key(
-                        !cellUnit.isEmpty()
-                                ? cellUnit
-                                : unitOption != null ? unitOption : CsvColumn.unit(header.heading(column)))
-                .replaceFirst("^([kmgtp]i?)o$", "$1b");
+        final String cellUnit = cell(row, column).unit();
+        return units.computeIfAbsent(
+                !cellUnit.isEmpty()
+                        ? cellUnit
+                        : unitOption != null ? unitOption : CsvColumn.unit(header.heading(column)),
+                // French units use "o" (octets) for bytes.
+                written -> InventoryBuilder.key(written).replaceFirst("^([kmgtp]i?)o$", "$1b"));
     }
 
     private long read(
@@ -313,8 +341,8 @@ final class CsvFigures {
             final @Nullable String unitOption,
             final String option,
             final long whole) {
-        final Matcher figure = figure(row, column);
-        if (!figure.matches()) {
+        final Cell cell = cell(row, column);
+        if (cell.number().isEmpty()) {
             throw fault(
                     row,
                     column,
@@ -322,9 +350,9 @@ final class CsvFigures {
                             ? "is not " + Quantity.SIZE.form()
                             : "is not a size or a percentage; write it like 1.5 TiB or 61%" + orIgnore(column));
         }
-        final String cellUnit = figure.group(2);
+        final String cellUnit = cell.unit();
         final String unit = unit(row, column, unitOption);
-        final String number = number(row, column, figure.group(1));
+        final String number = number(row, column, cell.number());
         if (unit.isEmpty() && number.matches("[0.,]+")) {
             return 0;
         }
@@ -333,8 +361,10 @@ final class CsvFigures {
         }
         try {
             if (column == header.size() || !(unit.equals("%") || unit.equals(FRACTION))) {
-                noteUnit(unit);
-                return Quantity.SIZE.read(number + unit);
+                return sizes.computeIfAbsent(number + unit, size -> {
+                    noteUnit(unit);
+                    return Quantity.SIZE.read(size);
+                });
             }
             if (cellUnit.isEmpty() && unitOption == null) {
                 requirePercentages(row, column);

@@ -24,7 +24,7 @@ final class CsvReader implements SystemReader {
     private static final Map<Disk.State, Pattern> STATES = Map.of(
             Disk.State.UP,
                     Pattern.compile(
-                            "|up|ok|in|online|active|healthy|live|inservice|ready|running|schedulable|normal|aktiv|upin|inup"),
+                            "up|ok|in|online|active|healthy|live|inservice|ready|running|schedulable|normal|aktiv|upin|inup"),
             Disk.State.MAINTENANCE, Pattern.compile("maintenance|wartung"),
             Disk.State.DRAINING, Pattern.compile("draining|removing|decommissioning|upout|outup"),
             Disk.State.DOWN,
@@ -309,6 +309,9 @@ final class CsvReader implements SystemReader {
         private Disk.State state(final CsvRow row) {
             // Ceph's states are pairs, such as "up / in" or "down (out)", or the flags of 'ceph osd status'.
             final String cell = InventoryBuilder.key(text(row, CsvColumn.STATE));
+            if (cell.isEmpty()) {
+                return Disk.State.UP;
+            }
             final List<String> flags = List.of(cell.split(",", -1));
             if (flags.contains("exists")) {
                 return flags.contains("up")

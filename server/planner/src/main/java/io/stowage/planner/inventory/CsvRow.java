@@ -18,6 +18,7 @@ record CsvRow(int line, List<String> cells) {
     /** The maximum number of cells in a row; further cells are dropped. */
     static final int MAX_CELLS = 1_000;
 
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9./-]*+(?<![./-])");
     private static final Pattern LINK = Pattern.compile("\\[([^\\[\\]]++)]\\([^()]*+\\)");
     private static final Pattern MARKUP = Pattern.compile("\\*\\*|`|</?(?:b|i|em|strong|code)>|\\\\(?=[_*.#-])");
     private static final Pattern EMPHASIS = Pattern.compile("(?<!\\S)(\\*|_{1,3}+)(\\S.*?)\\1(?!\\S)");
@@ -76,6 +77,9 @@ record CsvRow(int line, List<String> cells) {
     }
 
     private static String stripMarkup(final String cell) {
+        if (PLAIN.matcher(cell).matches()) {
+            return cell;
+        }
         final String text = MARKUP.matcher(
                         LINK.matcher(cell.replace("&nbsp;", " ").replaceAll("<br ?/?>", " "))
                                 .replaceAll("$1"))

@@ -20,6 +20,7 @@ final class CsvSums {
     private static final String STATISTIC = "(?:grand )?(?:average|count|max|min)|avg|mean|mittelwert|moyenne|promedio";
     private static final Pattern TOTAL_WORD = word(TOTAL);
     private static final Pattern STATISTIC_WORD = word(STATISTIC);
+    private static final Pattern NAME_WITH_DIGIT = Pattern.compile("[A-Za-z./_-]*+\\d[\\w./-]*+");
     private static final Pattern NAME_LIKE = Pattern.compile("(?i)max|min");
 
     /** Matches a disk name, but not a count such as {@code 2 disks} or the label of a total. */
@@ -68,10 +69,16 @@ final class CsvSums {
 
     /** Returns whether a row is labelled as a total, an average or a similar statistic. */
     static boolean isLabelled(final CsvHeader header, final CsvRow row) {
-        return isTotal(header, row)
-                || labels(header, row)
-                        .anyMatch(cell -> STATISTIC_WORD.matcher(cell).find()
-                                && !NAME_LIKE.matcher(cell).matches());
+        return row.cells().stream().anyMatch(CsvSums::mayHaveWord)
+                && (isTotal(header, row)
+                        || labels(header, row)
+                                .anyMatch(cell -> STATISTIC_WORD.matcher(cell).find()
+                                        && !NAME_LIKE.matcher(cell).matches()));
+    }
+
+    /** Rules out names and figures such as {@code osd.12}, which spares most rows the slow search for labels. */
+    private static boolean mayHaveWord(final String cell) {
+        return !cell.isEmpty() && !NAME_WITH_DIGIT.matcher(cell).matches();
     }
 
     private static boolean isTotal(final CsvHeader header, final CsvRow row) {
