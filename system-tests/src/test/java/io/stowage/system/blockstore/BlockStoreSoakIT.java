@@ -73,6 +73,7 @@ class BlockStoreSoakIT {
     private BlockStoreFaults faults;
     private RoutineTasks tasks;
     private FileTurnover turnover;
+    private DamagedVolume damaged;
     private Daemon sparedDaemon;
     private int secondPool;
     private int unwatchedMember;
@@ -119,6 +120,7 @@ class BlockStoreSoakIT {
     @Test
     @Timeout(value = 30, unit = TimeUnit.DAYS)
     void shouldLoseNothingAndLeakNothing() throws Throwable {
+        damaged = new DamagedVolume(store, random.nextLong());
         startWriters();
         final WatchedProcess member = watchMember("member " + SPARED_MEMBER, SPARED_MEMBER);
         final WatchedProcess daemon = new WatchedProcess("daemon", sparedDaemon.process(), this::daemonFiles);
@@ -198,6 +200,7 @@ class BlockStoreSoakIT {
                 pendingEvents.add(new Event(kind.name(), () -> faults.inject(kind)));
             }
             pendingEvents.add(new Event("POSTGRES_CRASHED", this::crashPostgres));
+            pendingEvents.add(new Event("BLOCKS_DAMAGED", damaged::damageAndAwaitRepair));
             pendingEvents.add(new Event("BACKUP", tasks::backUp));
             pendingEvents.add(new Event("CERTIFICATES_RENEWED", tasks::renewCertificates));
             Collections.shuffle(pendingEvents, random);
