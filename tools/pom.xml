@@ -430,7 +430,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Saves a quarter of each command's start: docs/internals/decisions/0028-modules.md. -->
+            <!-- Saves a quarter of each command's start: docs/internals/releasing.md. -->
             <id>cacheable-picocli</id>
             <phase>prepare-package</phase>
             <goals>

@@ -144,7 +144,7 @@ public:
     void preloadReposition(std::int64_t number, const Segment &destination);
     void preloadCommands(CommandKind::Value kind, std::uint32_t chunk, std::uint16_t commands);
 
-    // Protection against a wrong table and a replaced manager; see docs/coding/cpp-tables.md.
+    // Protection against a wrong table and a replaced manager; see docs/coding/cpp-extent-manager.md.
 
     /// Has the server check that this is the extent manager's newest table. An outdated, foreign or wrongly empty one ends in
     /// onStopped, and changes nothing. Call it once before the first poll, with the identity that the table has stored, or {}.

@@ -6,7 +6,7 @@
 
 namespace stowage {
 
-/// A client's standby connections to the followers, on which the next leader announces itself (decision 0069). The chunks of a
+/// A client's standby connections to the followers, on which the next leader announces itself. The chunks of a
 /// node share one instance, so all learn of a leader that any of them finds. Members are indexes into their list.
 ///
 /// A connection can break unnoticed, and the TLS files can change. Both are therefore checked when a failover begins. A member whose

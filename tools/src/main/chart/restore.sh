@@ -27,7 +27,7 @@ choose_source() {
     [ -f "$source/backup.conf" ] || fail "$source is not a backup: it has no backup.conf"
     found=$(setting cluster-id <"$source/backup.conf")
     [ "$found" = "$cluster" ] ||
-      fail "$source is a backup of cluster $found, but $release is cluster $cluster; see docs/operating/kubernetes-credentials.md"
+      fail "$source is a backup of cluster $found, but $release is cluster $cluster; see docs/operating/kubernetes.md"
     echo "The backup's files are dated $(date -r "$source/backup.conf")."
   fi
 }
@@ -81,7 +81,7 @@ restart_pods() {
     current=$(pod_ids)
     grep -qxF "$deleted" <<<"$current" || break
     [ $SECONDS -lt 180 ] ||
-      fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes-maintenance.md"
+      fail "a pod does not stop; if its node is lost, see 'Replace a member' in docs/operating/kubernetes.md"
     sleep 1
   done
 }

@@ -1,7 +1,7 @@
 {{- /* Checks the Secrets, or creates them for a new cluster. They are hooks, which no later upgrade, rollback or uninstallation touches. */}}
 {{- $name := include "stowage.name" . }}
 {{- $namespace := .Release.Namespace }}
-{{- $page := "docs/operating/kubernetes-credentials.md" }}
+{{- $page := "docs/operating/kubernetes.md" }}
 {{- if not (regexMatch "^[a-z][-a-z0-9]{0,38}$" $name) }}
 {{- fail (printf "the name '%s' must begin with a letter, and have no dots and at most 39 characters. Use another release name, or set fullnameOverride" $name) }}
 {{- end }}
@@ -24,7 +24,7 @@
   {{- if and $domain (not (hasPrefix "0=" $domain)) (ne $domain .Values.clusterDomain) }}
   {{- fail (printf "clusterDomain cannot change: the Secret %s-member was made for '%s', but the values give '%s'. If the members have never started, see 'Correct the cluster domain' in docs/reference/chart.md" $name $domain .Values.clusterDomain) }}
   {{- else if ne $found $members }}
-  {{- fail (printf "the members cannot change: the Secret %s-member lists '%s', but the values give '%s'. See 'Change the number of members' in docs/operating/kubernetes-maintenance.md" $name $found $members) }}
+  {{- fail (printf "the members cannot change: the Secret %s-member lists '%s', but the values give '%s'. See 'Change the number of members' in docs/operating/kubernetes.md" $name $found $members) }}
   {{- end }}
 {{- else if not $claims }}
   {{- if not .Values.existingSecrets }}

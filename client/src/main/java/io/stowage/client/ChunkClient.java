@@ -243,7 +243,7 @@ public final class ChunkClient implements Agent, AutoCloseable {
     }
 
     /**
-     * Sets the fault that {@code stowage health} shows for the chunk's directory, from feature level 6 on. The report is
+     * Sets the fault that {@code stowage health} shows for the chunk's directory. The report is
      * repeated until it is withdrawn. It does not affect placement; {@link ChunkMeasurement#warning} does.
      *
      * @param kind the fault, or {@link DiskFault#NONE} to withdraw it.

@@ -214,7 +214,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Changes a node's host name. Needs feature level 2.
+     * Changes a node's host name.
      *
      * @param node the node id.
      * @param name the new host name.
@@ -434,7 +434,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
 
     /**
      * Lets an extent manager start once with a table that the server would refuse. Extents that were created or moved
-     * since that table was current may be lost. Needs feature level 6.
+     * since that table was current may be lost.
      *
      * @param em the extent manager's id; it need not be registered.
      * @param version the table's version, as in the {@code TABLE_REFUSED} fault; 0 withdraws an acceptance.
@@ -446,7 +446,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
 
     /**
      * Gives up the segments that an extent manager's table has lacked since a restart. Their disks can then be removed or
-     * stopped, although they may hold the only copies. Needs feature level 7.
+     * stopped, although they may hold the only copies.
      *
      * @param em the extent manager's id.
      * @param segments the number of missing segments, as in the {@code TABLE_INCOMPLETE} fault; any other is refused.
@@ -603,7 +603,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
 
     /**
      * Sets {@code MIN_SPREAD = CHUNK} until every pool has three working nodes, or as many as its widest extents have
-     * segments. Below feature level 9, the setting stays.
+     * segments.
      *
      * @return the correlation id, or a negative {@link OfferCode}.
      */
@@ -624,7 +624,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Gives a pool its own value of a setting. Needs feature level 8. A setting that only the whole cluster has is
+     * Gives a pool its own value of a setting. A setting that only the whole cluster has is
      * refused with {@code CLUSTER_WIDE_SETTING}.
      *
      * @param pool the pool id.
@@ -637,7 +637,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Removes a pool's own value of a setting, if it has one, so that the cluster's applies. Needs feature level 8.
+     * Removes a pool's own value of a setting, if it has one, so that the cluster's applies.
      *
      * @param pool the pool id.
      * @param key the setting.
@@ -648,7 +648,7 @@ abstract sealed class OperatorCommands permits OperatorClient {
     }
 
     /**
-     * Revokes client credentials on all members, and closes their sessions. Needs feature level 5.
+     * Revokes client credentials on all members, and closes their sessions.
      * Only over TLS does the server refuse to revoke the caller's own credentials. On a server without TLS, revoking
      * {@code SHARED} disconnects every client.
      *

@@ -159,7 +159,7 @@ public interface OperatorListener {
     default void onTopologyChanged(final long topologyVersion, final long nodeMapVersion) {}
 
     /**
-     * Called when the topology has been unchanged for {@code TOPOLOGY_STABLE_MS}. Needs feature level 4.
+     * Called when the topology has been unchanged for {@code TOPOLOGY_STABLE_MS}.
      *
      * @param topologyVersion the version that is stable.
      * @param nodeMapVersion the version of the set of nodes.
@@ -167,8 +167,7 @@ public interface OperatorListener {
     default void onTopologyStable(final long topologyVersion, final long nodeMapVersion) {}
 
     /**
-     * Called when a node's maintenance starts, ends or gets a new end time, regardless of which client caused it. Needs
-     * feature level 4.
+     * Called when a node's maintenance starts, ends or gets a new end time, regardless of which client caused it.
      *
      * @param node the node id.
      * @param isOn whether the node is in maintenance now.

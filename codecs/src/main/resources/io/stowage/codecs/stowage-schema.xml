@@ -515,7 +515,7 @@
       <validValue name="CHUNK_SESSION_TIMEOUT_MS" description="Time without a keepalive after which a chunk is DISCONNECTED, milliseconds">9</validValue>
       <validValue name="RECOVER_DELAY_MS" description="Time without a keepalive after which a chunk is LOST, milliseconds">10</validValue>
       <validValue name="MASS_FAILURE_SHARE_PPM" description="Share of the chunks that must be exceeded for unresponsive chunks on several nodes to count as a network event, parts per million">11</validValue>
-      <validValue name="MASS_FAILURE_NODE_CHUNKS" description="Unresponsive chunks on one node above which the failure counts as a power event; no effect from feature level 3 on">12</validValue>
+      <validValue name="MASS_FAILURE_NODE_CHUNKS" description="No effect; used only to replay old journals">12</validValue>
       <validValue name="REPOSITION_LIMIT_PER_CHUNK" description="Running repositions per chunk">13</validValue>
       <validValue name="ELEVATE_LIMIT" description="Running elevates in the cluster">14</validValue>
       <validValue name="TICK_GAP_MS" description="A longer gap between ticks counts as a pause of Stowage itself, milliseconds">15</validValue>
@@ -542,7 +542,7 @@
       <validValue name="SINK_NORMAL_PPM" sinceVersion="4" description="The same for mode NORMAL, parts per million">36</validValue>
       <validValue name="SINK_FAST_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier, pinned data included, from which it sinks in mode FAST, parts per million">37</validValue>
       <validValue name="ELEVATE_LOAD_PPM" sinceVersion="4" description="Fill of a pool's PERFORMANCE tier up to which extents are elevated, parts per million">38</validValue>
-      <validValue name="RESTORE_WAIT_MS" sinceVersion="5" description="If set, reservations wait at most this long for space reports after a restore, from when the first extent manager connects. If not, they wait for every report; the default applies only below feature level 9, milliseconds">39</validValue>
+      <validValue name="RESTORE_WAIT_MS" sinceVersion="5" description="If set, reservations wait at most this long for space reports after a restore, from when the first extent manager connects. If not, they wait for every report, and the default does not apply, milliseconds">39</validValue>
       <validValue name="RESTART_LOSS_TOLERANCE" sinceVersion="7" description="Segments that the first report of a restarted extent manager may lack before its table counts as incomplete">40</validValue>
       <validValue name="COPY_BYTES_PER_SECOND_PER_NODE" sinceVersion="8" description="Cap on the rebuild and move traffic of each node, in each direction; 0 means no cap">41</validValue>
       <validValue name="SURVIVE_LOSS_OF" sinceVersion="8" description="The failure domain whose loss new data must survive, as a SurvivalRule">42</validValue>

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,10 @@ class ManualLinksTest {
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
-    private static final Pattern PAGE_NAME = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+    private static final Pattern PAGE_NAME = Pattern.compile(
+            "(?:'(?<heading>[A-Z][^'\n]*)' in )?\\b(?<page>docs/[\\w/-]+\\.md)(?:#(?<anchor>[\\w-]+))?");
+    private static final Pattern SOURCE =
+            Pattern.compile("(?!.*/released/).*(\\.(java|[ch]pp|sh|py|ts|js|ya?ml|tpl|conf|service)|/\\.ci/[\\w-]+)");
 
     @Test
     void shouldHaveNoBrokenLink() throws IOException {
@@ -37,12 +41,14 @@ class ManualLinksTest {
     }
 
     @Test
-    void shouldShowOnlyLinesOfTheFirstProgramInTheReadme() {
+    void shouldShowOnlyLinesOfTheTutorialInTheReadme() {
         final String excerpt = read(ROOT.resolve("README.md")).replaceAll("(?s).*```java\n(.*?)```.*", "$1");
-        final String program = read(ROOT.resolve("examples/src/main/java/io/stowage/examples/FirstProgram.java"));
-        final List<String> lines = excerpt.lines().map(String::strip).toList();
 
-        assertThat(program.lines().map(String::strip)).containsSubsequence(lines);
+        assertThat(read(DOCS.resolve("coding/tutorial.md")).lines().map(String::strip))
+                .containsAll(excerpt.lines()
+                        .map(String::strip)
+                        .filter(line -> !line.startsWith("//"))
+                        .toList());
     }
 
     @Test
@@ -73,13 +79,38 @@ class ManualLinksTest {
     }
 
     @Test
-    void shouldNameOnlyExistingPagesInMessagesAndComments() throws IOException {
-        for (final String module : List.of("client", "engine", "server", "sim", "system-tests", "tools")) {
-            assertThat(files(ROOT.resolve(module), ".java").stream()
-                            .flatMap(source -> PAGE_NAME.matcher(read(source)).results())
-                            .map(name -> ROOT.resolve(name.group())))
-                    .allSatisfy(page -> assertThat(page).exists());
+    void shouldNameOnlyExistingPagesAndHeadingsInMessagesAndComments() throws IOException {
+        final List<MatchResult> references = new ArrayList<>();
+        for (final String module : List.of(
+                ".ci",
+                "bench",
+                "client",
+                "codecs",
+                "cpp",
+                "engine",
+                "examples",
+                "native",
+                "server",
+                "sim",
+                "testkit",
+                "tools")) {
+            for (final Path source : files(ROOT.resolve(module), "")) {
+                if (SOURCE.matcher(source.toString()).matches()) {
+                    PAGE_NAME.matcher(read(source)).results().forEach(references::add);
+                }
+            }
         }
+
+        assertThat(references).isNotEmpty().allSatisfy(reference -> {
+            final Path page = ROOT.resolve(reference.group("page"));
+            assertThat(page).exists();
+            if (reference.group("heading") != null) {
+                assertThat(prose(page)).as(reference.group()).contains("# " + reference.group("heading") + '\n');
+            }
+            if (reference.group("anchor") != null) {
+                assertThat(anchors(page)).as(reference.group()).contains(reference.group("anchor"));
+            }
+        });
     }
 
     private static List<String> broken(final Path page) {
@@ -128,9 +159,9 @@ class ManualLinksTest {
         final List<Path> found = new ArrayList<>();
         try (Stream<Path> entries = Files.list(directory)) {
             for (final Path entry : entries.toList()) {
-                if (entry.toString().endsWith(suffix)) {
+                if (Files.isRegularFile(entry) && entry.toString().endsWith(suffix)) {
                     found.add(entry);
-                } else if (Files.isDirectory(entry) && !entry.endsWith("target")) {
+                } else if (Files.isDirectory(entry) && !entry.endsWith("target") && !entry.endsWith("node_modules")) {
                     found.addAll(files(entry, suffix));
                 }
             }

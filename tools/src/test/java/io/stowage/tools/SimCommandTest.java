@@ -216,7 +216,7 @@ class SimCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
                     sim --seeds 5..1               | stowage: Invalid value for option '--seeds': it is written like 1..2000 or 2000, not '5..1' (try 'stowage sim --help')
                     sim --seeds many               | stowage: Invalid value for option '--seeds': it is written like 1..2000 or 2000, not 'many' (try 'stowage sim --help')
-                    sim --fault x                  | stowage: there is no fault 'x'; docs/internals/simulation-faults.md lists them (try 'stowage sim --help')
+                    sim --fault x                  | stowage: there is no fault 'x'; faults.txt and ClientFault in the sources list them (try 'stowage sim --help')
                     sim --fault x --mutations      | stowage: --mutations takes all faults; leave out --fault (try 'stowage sim --help')
                     sim --mutations --seed 3       | stowage: --mutations takes --seeds and --steps; leave out --seed (try 'stowage sim --help')
                     sim --mutations --seeds 2..3   | stowage: --mutations begins with seed 1; write --seeds 3 (try 'stowage sim --help')

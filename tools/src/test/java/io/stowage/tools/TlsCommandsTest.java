@@ -55,7 +55,7 @@ class TlsCommandsTest {
         clientDirectory = Files.createDirectory(scratch.resolve("elsewhere"));
         Cli.run("init", "--insecure", "--dir", data.toString()).text();
         final Matcher blocks = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../docs/operating/tls.md")));
+                .matcher(Files.readString(Path.of("../docs/operating/security.md")));
         while (blocks.find()) {
             Subprocess.of("sh", "-ec", blocks.group(1).replace("-days 365 ", "-days 3 "))
                     .in(data)

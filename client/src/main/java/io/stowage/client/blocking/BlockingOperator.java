@@ -168,7 +168,7 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Gives a pool its own value of a setting. Needs feature level 8.
+     * Gives a pool its own value of a setting.
      *
      * @param pool the pool id.
      * @param key the setting.
@@ -180,7 +180,7 @@ public final class BlockingOperator extends BlockingQueries implements AutoClose
     }
 
     /**
-     * Removes a pool's own value of a setting, if it has one, so that the cluster's applies. Needs feature level 8.
+     * Removes a pool's own value of a setting, if it has one, so that the cluster's applies.
      *
      * @param pool the pool id.
      * @param key the setting.

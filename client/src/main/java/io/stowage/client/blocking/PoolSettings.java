@@ -17,7 +17,7 @@ public record PoolSettings(List<ConfigRow> cluster, List<OverrideRow> overrides)
      *
      * @param pool the pool id.
      * @param key the setting.
-     * @return the value; empty if the cluster does not have the setting at its feature level.
+     * @return the value; empty if the cluster does not have the setting.
      */
     public OptionalLong value(final int pool, final ConfigKey key) {
         return override(pool, key)

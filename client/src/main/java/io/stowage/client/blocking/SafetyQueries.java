@@ -19,7 +19,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * Queries about whether nodes may be stopped, obtained from
- * {@link BlockingQueries#safety}. All of them need feature level 4.
+ * {@link BlockingQueries#safety}.
  */
 public final class SafetyQueries {
     private final QuerySender sender;
@@ -31,7 +31,7 @@ public final class SafetyQueries {
     /**
      * Returns the holder of the stop lock, which lets only one operator at a time take nodes down.
      *
-     * @return the lock; empty if it is free, or below feature level 4.
+     * @return the lock; empty if it is free.
      */
     public Optional<StopLock> stopLock() {
         final DirectBuffer frame = sender.send(sender.begin(new StopLockQueryEncoder()));

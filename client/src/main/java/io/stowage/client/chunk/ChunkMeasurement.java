@@ -251,7 +251,7 @@ public final class ChunkMeasurement {
 
     /**
      * Sets the NVMe critical warning bits that {@link #smart} cannot take: 64 indeterminate personality state, and 128,
-     * which NVMe reserves. From feature level 5 on, either causes the data to be moved away.
+     * which NVMe reserves. Either causes the data to be moved away.
      *
      * @param criticalWarning NVMe's critical warning; its six lowest bits are ignored.
      * @return this measurement.

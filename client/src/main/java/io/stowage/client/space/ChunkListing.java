@@ -109,15 +109,14 @@ public final class ChunkListing {
 
     /**
      * Returns the server's counter of changes that affect fault tolerance, from the first page of the latest listing,
-     * which may be incomplete. All its rows are at least that recent. Returns 0 before any page has arrived, and below
-     * feature level 4.
+     * which may be incomplete. All its rows are at least that recent. Returns 0 before any page has arrived.
      */
     long safetyVersion() {
         return safetyVersion;
     }
 
     /**
-     * {@return whether the cluster supports racks and zones (feature level 4 or above), according to the latest
+     * {@return whether the cluster supports racks and zones, according to the latest
      * listing; false before any page has arrived}
      */
     boolean hasFailureDomains() {

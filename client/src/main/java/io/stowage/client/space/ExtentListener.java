@@ -125,8 +125,7 @@ public interface ExtentListener {
     /**
      * Returns the size of a chunk's local replicas: those whose volume is attached to the chunk's node. It is called
      * for each row of each space report, and balancing plans to leave that much data in place. Call
-     * {@link ExtentManagerClient#reportSpace} when the value changes because a volume has moved. Ignored below feature level
-     * 4.
+     * {@link ExtentManagerClient#reportSpace} when the value changes because a volume has moved.
      *
      * @param chunk the chunk id.
      * @param spaceClass the {@link SpaceClass} number.
@@ -258,7 +257,7 @@ public interface ExtentListener {
      * Called when the cluster's data movement modes first become known, and whenever they change.
      *
      * @param migrate which kinds of moves have priority; {@link MigrateStrategy#NOT_ALLOWED} if the server does not
-     *     direct moves, as below feature level 3.
+     *     direct moves.
      * @param drain how aggressively to sink data from the PERFORMANCE tier to the CAPACITY tier.
      * @param elevate whether data may move up to the PERFORMANCE tier.
      */
@@ -276,8 +275,7 @@ public interface ExtentListener {
 
     /**
      * Called with the data movement modes of one pool, if {@link #wantsPoolModes} returns true. It is called for every
-     * pool in each session, and whenever the modes of any pool change. Never called below feature level 4, where
-     * {@link #onModes} applies to all pools.
+     * pool in each session, and whenever the modes of any pool change.
      *
      * @param pool the pool id.
      * @param migrate which kinds of moves have priority in its CAPACITY tier.

@@ -42,7 +42,7 @@ public interface ExtentProtocol {
 
     /**
      * Enables spread reports, which count how many failures the application's extents survive and answer the server's
-     * checks of whether nodes may stop. Needs feature level 4. With {@link #balance}, poor spread is also repaired.
+     * checks of whether nodes may stop. With {@link #balance}, poor spread is also repaired.
      *
      * <p>A stop check's approval stays valid only if no counted segment is replaced by one on a chunk that
      * {@link #isInMaintenance is in maintenance}. Therefore, end a copy to such a chunk as failed if it would replace a

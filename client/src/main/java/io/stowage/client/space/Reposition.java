@@ -154,7 +154,7 @@ public final class Reposition {
 
     /**
      * Marks this as a move that must improve its extent's spread over failure domains. It has priority over locality
-     * and balance moves. Below feature level 4, the server treats it as an ordinary move. If it is refused for any
+     * and balance moves. If it is refused for any
      * reason except a lack of slots, it leaves the queue and {@link ExtentListener#onMoveRefused} is called.
      *
      * @return this reposition.
@@ -173,7 +173,7 @@ public final class Reposition {
 
     /**
      * Marks this as a move that must bring the replica to its {@link #localNode}. Its priority is below spread moves
-     * and above balance moves. Below feature level 4, the server treats it as an ordinary move. If it is refused for
+     * and above balance moves. If it is refused for
      * any reason except a lack of slots, it leaves the queue and {@link ExtentListener#onMoveRefused} is called.
      *
      * @return this reposition.
@@ -210,7 +210,6 @@ public final class Reposition {
 
     /**
      * Sets whether a move reads the replica that it replaces, so that the server takes the source's slot on that chunk.
-     * Ignored below feature level 6.
      *
      * @param reads false by default: the server chooses any replica.
      * @return this reposition.
@@ -293,8 +292,7 @@ public final class Reposition {
 
     /**
      * Sets the node where the extent's volume is attached. A replica on that node stays there unless its chunk is
-     * nearly full. If the node has no replica, a rebuild or drain prefers it as destination. Ignored for erasure codes
-     * and below feature level 4.
+     * nearly full. If the node has no replica, a rebuild or drain prefers it as destination. Ignored for erasure codes.
      *
      * @param node the node id, or 0 for none.
      * @return this reposition.

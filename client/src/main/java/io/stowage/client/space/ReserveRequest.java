@@ -117,7 +117,7 @@ public final class ReserveRequest {
 
     /**
      * Sets the node where the extent's volume is attached. Unless a chunk is {@link #prefer preferred}, the node's
-     * emptiest chunk gets the first segment, if its usage and the spread allow. Ignored below feature level 4.
+     * emptiest chunk gets the first segment, if its usage and the spread allow.
      *
      * @param node the node id, or 0 for none.
      * @return this request.

@@ -12,8 +12,7 @@
  *   <li>A second copy, in which each chunk holds its target, gives the figures after the changes.
  * </ol>
  *
- * <p>{@code PlanOracleTest} compares the verdicts with clusters whose every extent is known. Decision 0075 says what they
- * must meet.
+ * <p>{@code PlanOracleTest} compares the verdicts with clusters whose every extent is known.
  */
 @NullMarked
 package io.stowage.planner;

@@ -38,7 +38,7 @@ public final class Metrics {
     static final Metric TLS_CONNECTIONS = host(
             Metric.Type.GAUGE,
             "stowage_tls_connections",
-            "open [TLS](../operating/tls.md) connections; 0 without a TLS listener");
+            "open [TLS](../operating/security.md#enable-tls) connections; 0 without a TLS listener");
 
     static final Metric LOG_DROPPED =
             host(Metric.Type.COUNTER, "stowage_log_lines_dropped", "log lines dropped because the output was blocked");

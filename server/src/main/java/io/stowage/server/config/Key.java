@@ -86,7 +86,7 @@ public enum Key {
             "admin.login",
             bool(true),
             "Whether the console and metrics need the read-only secret; /livez and /readyz never do. Unless this is"
-                    + " set, a data directory from 0.8 or earlier needs no login, and 'stowage health' warns."),
+                    + " set, a data directory that has never needed a login needs none, and 'stowage health' warns."),
     ADMIN_HOST_NAMES(
             "admin.host-names",
             text(""),

@@ -7,7 +7,7 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * Limits the rate at which new chunks register. Each one sends events to every extent manager, so thousands of both
- * would otherwise starve the keepalives of connected chunks (decision 0061).
+ * would otherwise starve the keepalives of connected chunks.
  */
 public final class RegistrationPacer {
     private static final long NS_PER_SESSION = 4_000;

@@ -20,7 +20,7 @@ public record UdpEndpoint(String host, int port) {
     /** The warning that a host logs if it listens on a non-loopback address. */
     public static final String UNENCRYPTED_WARNING =
             "remote clients are authenticated, but Aeron traffic is neither encrypted nor"
-                    + " integrity-protected: see docs/operating/tls.md";
+                    + " integrity-protected: see docs/operating/security.md";
 
     public static UdpEndpoint parse(final String text) {
         try {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class DirectoryFindings {
     private static final String SAME_ADDRESS_HINT =
             "two machines use one data IP, as after cloning. Stop the agent on the machine that should not have it, and keep the files"
-                    + " on its disks: they may be the only copy. Then follow docs/operating/node-addresses.md";
+                    + " on its disks: they may be the only copy. Then follow docs/operating/nodes.md";
 
     private DirectoryFindings() {}
 

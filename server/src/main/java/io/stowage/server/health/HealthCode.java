@@ -23,7 +23,7 @@ public enum HealthCode {
             Level.ERROR),
     LARGE_PACKETS_LOST(
             "A member answers the leader's small packets, but none of its last 16 full-size ones. It cannot receive large commands.",
-            "raise the path's MTU or let IP fragments pass; for a cluster created by 0.5 or earlier, see 'MTU' in docs/operating/cluster.md",
+            "raise the path's MTU or let IP fragments pass; see 'MTU' in docs/operating/cluster.md",
             Level.WARN),
     ELECTIONS_REPEATED(
             "The leader has seen six or more elections in ten minutes, planned hand-overs included. Each one pauses all clients.",
@@ -60,12 +60,12 @@ public enum HealthCode {
             Level.WARN),
 
     ACCESS_UNPROTECTED(
-            "The server or leader still has a default of 0.8: no login on its admin listener, remote clients without TLS, or no encryption between members. A setting that you choose explicitly is not reported. Not shown by `status` and `top`.",
+            "The server or leader is unprotected without a setting that says so: it has no login on its admin listener, remote clients without TLS, or no encryption between members. A setting that you choose explicitly is not reported. Not shown by `status` and `top`.",
             "prepare the clients, and change the named setting on every server, as 'Secure an older installation' in docs/operating/security.md describes",
             Level.WARN),
 
     CERTIFICATE_ENDS(
-            "The [TLS](../operating/tls.md) certificate of the server or of any member expires within ten days, or has expired.",
+            "The [TLS](../operating/security.md#enable-tls) certificate of the server or of any member expires within ten days, or has expired.",
             "replace the files named by tls.certificate and tls.key on each member; no restart is needed",
             Level.WARN),
 
@@ -80,13 +80,13 @@ public enum HealthCode {
             Level.WARN),
 
     CLIENT_OUTDATED(
-            "A client older than 0.8 is connected to the server or leader. The feature level stays below 9, which would refuse it. Up to 16 clients are named. Or, within the last day, an extent manager from before feature level 9 has sent an HTTPS command without the [key that makes a retry safe](../coding/https.md#retries-and-idempotency).",
+            "A connected client is too old for the newest feature level, and holds it back. Up to 16 clients are named. Or, within the last day, an extent manager has sent an HTTPS command without the [key that makes a retry safe](../coding/https.md#retries-and-idempotency).",
             "install this version on the client's machine, or rebuild its program with this SDK; docs/operating/upgrade.md has the steps",
             Level.WARN),
 
     CA_EXPIRES(
             "A CA expires within ten days, or has expired: one in `tls.client-ca`, or the one in the data directory's `ca.crt` that issued the server's certificate.",
-            "rotate the CA as docs/operating/tls.md describes, and remove the old one from the files",
+            "rotate the CA as docs/operating/security.md describes, and remove the old one from the files",
             Level.WARN),
 
     RELOAD_FAILED(
@@ -125,7 +125,7 @@ public enum HealthCode {
             Level.WARN),
     CHUNK_DUPLICATE(
             "A disk is refused because it has the id of a chunk that is running at another address, or on another machine with the same address.",
-            "a disk that was just moved is accepted once its old address times out. Otherwise take the refused disk out of its daemon's configuration, and keep its files: they may be the only copy. See docs/operating/node-addresses.md",
+            "a disk that was just moved is accepted once its old address times out. Otherwise take the refused disk out of its daemon's configuration, and keep its files: they may be the only copy. See docs/operating/nodes.md",
             Level.WARN),
     DISK_MAYBE_EMPTY(
             "A disk without an id is refused, because it [may hold the segments](../coding/storage-daemon.md#replace-a-disk) of the chunk at its address. Its daemon keeps trying.",
@@ -152,7 +152,7 @@ public enum HealthCode {
             "mount the right disk or repair the directory; or correct agent.chunk-directories, and reload the agent. Its log has the full message",
             Level.WARN),
     DATA_IN_MEMORY(
-            "The data directory of the server or leader, or the directories of chunks, are on tmpfs. A reboot erases them. Not raised in a [trial](../operating/shared-space.md#trials).",
+            "The data directory of the server or leader, or the directories of chunks, are on tmpfs. A reboot erases them. Not raised in a [trial](../operating/nodes.md#trials).",
             "stop the server or daemon, copy its directory to a disk, and start it there; for a trial, start it with trial.enabled",
             Level.WARN),
     AGENT_STATE_UNSAVED(
@@ -311,7 +311,7 @@ public enum HealthCode {
             Level.WARN),
     /** An extent manager cannot apply the storage policies of some extents. */
     POLICY_NOT_APPLIED(
-            "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: the feature level is below 4, its daemons cannot convert extents, the space is refused, a conversion would lower the spread, they keep their replica count, erasure code, pool, segment size or thin provisioning, or their node or zone no longer exists.",
+            "An extent manager cannot apply the [policies](../coding/policies.md) of some extents: its daemons cannot convert extents, the space is refused, a conversion would lower the spread, they keep their replica count, erasure code, pool, segment size or thin provisioning, or their node or zone no longer exists.",
             "remove the obstacle that the finding names, or change the policies",
             Level.WARN),
     SEGMENTS_STALE(
@@ -387,8 +387,7 @@ public enum HealthCode {
 
     LIMIT_NEAR(
             "At least 80 % of a [table limit](../operating/checklist.md#table-limits) is in use. At the limit, commands that need another row are refused.",
-            "raise the setting in every server's stowage.conf, and restart them one at a time; a cluster needs feature level 6 for that",
-            Level.WARN),
+            "raise the setting in every server's stowage.conf, and restart them one at a time", Level.WARN),
     POOL_NEARLY_FULL(
             "A tier of a pool is 85 % full, measured against its usable space or, if it holds thin data, its thin limits.",
             "add chunks, or free space; 'stowage plan --add 1 disk to each node' shows the effect of more disks. New nodes are fully usable only once 'stowage rebalance status' shows the pool as even",

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Watches each stage of the clients' path with a {@link StallWatch} (decision 0057). A stalled stage makes the host not
+ * Watches each stage of the clients' path with a {@link StallWatch}. A stalled stage makes the host not
  * ready. Unless something else explains the stall, a leader also hands over, and finally the host stops.
  */
 public final class ServingChecks {

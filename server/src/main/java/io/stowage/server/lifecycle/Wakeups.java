@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Lets the threads of a cluster member sleep, although Aeron expects them to poll (decision 0047).
+ * Lets the threads of a cluster member sleep, although Aeron expects them to poll.
  *
  * <p>On the path of a command, each thread wakes the next. Everything else, such as an election, a snapshot or a new
  * session, is <em>control activity</em>: all threads then poll, and slow down gradually when it ends. Every sleep has

@@ -152,7 +152,7 @@ public final class ClientRelay {
         return hasWaiting() || link.appliedRecords() < packedRecords;
     }
 
-    /** A command belongs to the leadership in which it was sent (decision 0037), so nothing is carried over. */
+    /** A command belongs to the leadership in which it was sent, so nothing is carried over. */
     private void changeTerm(final long newTerm) {
         // Sessions that began while there was no term have sent nothing yet.
         if (term != RelayLink.NO_TERM) {

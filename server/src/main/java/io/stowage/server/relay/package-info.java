@@ -1,5 +1,5 @@
 /**
- * Carries the requests of a leader's TLS clients to the replicated log in batches, from feature level 7 (decision 0067).
+ * Carries the requests of a leader's TLS clients to the replicated log in batches, from feature level 7.
  * {@link io.stowage.server.relay.RelayLink} connects the three threads that take part.
  */
 @NullMarked

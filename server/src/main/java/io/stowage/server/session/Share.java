@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The holder of a connection or session, by which a full table is divided (decision 0057).
+ * The holder of a connection or session, by which a full table is divided.
  *
  * @param client the credentials and address, which a fleet may have in common.
  * @param sender the ID of the extent manager or chunk, which tells the members of such a fleet apart.

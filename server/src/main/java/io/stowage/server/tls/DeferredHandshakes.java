@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Defers the TLS handshakes of chunks while a member starts (decision 0061). Confined to the listener thread. */
+/** Defers the TLS handshakes of chunks while a member starts. Confined to the listener thread. */
 final class DeferredHandshakes {
     /** A follower waits this much longer: chunks try all members, and disconnect once the leader has accepted them. */
     private static final long FOLLOWER_DELAY_NS = TimeUnit.SECONDS.toNanos(3);

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * The streams on which authenticated clients wait for this member to become the leader (decision 0069). Confined to the
+ * The streams on which authenticated clients wait for this member to become the leader. Confined to the
  * listener thread.
  */
 final class StandbyStreams {

@@ -45,11 +45,6 @@ record ClientFault(Mistake mistake) implements Fault {
     }
 
     @Override
-    public String location() {
-        return "the world";
-    }
-
-    @Override
     public FaultyRun open() {
         return (seed, steps) ->
                 LoadedRun.firstViolation(SimulationOptions.of(seed, steps).with(mistake));

@@ -24,12 +24,6 @@ record EngineFault(String name, Invariant invariant, String description, ClassEd
     }
 
     @Override
-    public String location() {
-        return edit.className().substring((edit.className().startsWith(ENGINE) ? ENGINE : ROOT).length()) + "."
-                + edit.methodName();
-    }
-
-    @Override
     public FaultyRun open() {
         return FaultyEngineLoader.open(name, invariant, List.of(edit));
     }

@@ -12,11 +12,6 @@ public sealed interface Fault permits EngineFault, ClientFault {
     Invariant invariant();
 
     /**
-     * Returns where the fault is injected: a class and method, or a fixed label for a fault of the simulated clients.
-     */
-    String location();
-
-    /**
      * Creates a runner for simulations with this fault. The bytecode edits are applied immediately.
      *
      * @throws IllegalStateException if an edit no longer matches the code.

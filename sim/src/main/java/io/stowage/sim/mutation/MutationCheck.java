@@ -51,7 +51,7 @@ public final class MutationCheck {
                 .filter(fault -> fault.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no fault '" + name + "'; docs/internals/simulation-faults.md lists them"));
+                        "there is no fault '" + name + "'; faults.txt and ClientFault in the sources list them"));
     }
 
     /**

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Simulates one history of block stores that run the real {@code ExtentKeeper}: random faults, then convergence, then
  * one lasting fault from {@link Incidents}. The checks are in the classes whose names end in "Invariant", and are
- * listed in {@code docs/internals/simulation.md}.
+ * listed in {@code Invariant}.
  */
 public final class SafetySimulation implements AutoCloseable {
     /** The default number of steps: 48 seconds of virtual time. */

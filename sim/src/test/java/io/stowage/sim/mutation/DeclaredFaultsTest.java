@@ -140,7 +140,7 @@ class DeclaredFaultsTest {
     @Test
     void shouldRejectAnUnknownFaultAndZeroSeeds() {
         assertThatThrownBy(() -> MutationCheck.fault("no-such-fault"))
-                .hasMessage("there is no fault 'no-such-fault'; docs/internals/simulation-faults.md lists them");
+                .hasMessage("there is no fault 'no-such-fault'; faults.txt and ClientFault in the sources list them");
         assertThatThrownBy(() -> new MutationCheck(0, 10))
                 .hasMessage("a mutation check needs at least one seed and one step; found 0 and 10");
     }

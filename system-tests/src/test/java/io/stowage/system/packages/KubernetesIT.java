@@ -1,9 +1,6 @@
 package io.stowage.system.packages;
 
-import static io.stowage.system.packages.KubernetesManual.BACKUP;
-import static io.stowage.system.packages.KubernetesManual.CREDENTIALS;
-import static io.stowage.system.packages.KubernetesManual.INSTALLATION;
-import static io.stowage.system.packages.KubernetesManual.MAINTENANCE;
+import static io.stowage.system.packages.KubernetesManual.OPERATING;
 import static io.stowage.system.packages.KubernetesNode.MEMBERS;
 import static io.stowage.system.packages.KubernetesNode.SMALL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,8 +45,7 @@ class KubernetesIT {
     private static void install(final KubernetesNode node) throws IOException {
         node.run("kubectl label namespace storage pod-security.kubernetes.io/enforce=restricted");
         assertThat(node.run("ip route show default")).isEmpty();
-        assertThat(node.run(
-                        INSTALLATION.commands("Install the chart").replace(" --wait", " --set " + SMALL + " --wait")))
+        assertThat(node.run(OPERATING.commands("Install the chart").replace(" --wait", " --set " + SMALL + " --wait")))
                 .contains("encryption between them is on");
         assertThat(node.run("kubectl exec stowage-0 -- sh -c 'read mtu </sys/class/net/eth0/mtu; echo $mtu'"))
                 .isEqualTo("1450");
@@ -142,7 +138,7 @@ class KubernetesIT {
             Subprocess.assumeInstalled("prometheus");
             node.run(
                     "kubectl create -f $RESOURCES/operator-types.yaml; kubectl wait --for condition=Established crd --all");
-            node.run(INSTALLATION.commands("Monitor the cluster"));
+            node.run(OPERATING.commands("Monitor the cluster"));
             // With the default values, members do not share a node, and so two of these stay pending.
             node.run("helm install stowage $CHART -n other --create-namespace --set monitoring.enabled=true");
             node.await("kubectl -n other events", "didn't match pod anti-affinity rules");
@@ -182,7 +178,7 @@ class KubernetesIT {
 
         private void replaceLeader() throws IOException {
             final String pod = node.leader();
-            node.run(MAINTENANCE.commands("Replace a member").replace("stowage-2", pod));
+            node.run(OPERATING.commands("Replace a member").replace("stowage-2", pod));
             node.awaitMembers(3);
             assertThat(node.run("kubectl logs " + pod)).contains("has fetched the state");
         }
@@ -203,7 +199,7 @@ class KubernetesIT {
 
         private void upgrade() throws IOException {
             node.run("ctr -n k8s.io images tag $IMAGE localhost/stowage:next");
-            node.run(MAINTENANCE
+            node.run(OPERATING
                     .commands("Upgrade")
                     .replace("--wait", "--set image.tag=next,settings.limits.pools=99 --wait"));
             assertThat(node.run("kubectl get" + MEMBERS + " -o jsonpath={..spec.containers[0].image}")
@@ -220,10 +216,10 @@ class KubernetesIT {
             underWrites(() -> backUp("stowage", "busy"));
             // The load can verify only a backup that has all its writes.
             backUp("stowage", "idle");
-            node.run(BACKUP.commands("Copy the backup"));
+            node.run(OPERATING.commands("Copy the backup"));
             node.run(stowage("pool create after-backup"));
             node.run("cp -r backup foreign; sed -i 's/cluster-id = \"./cluster-id = \"x/' foreign/backup.conf");
-            assertThat(node.refusal(BACKUP.commands("Restore").replace(" backup", " foreign")))
+            assertThat(node.refusal(OPERATING.commands("Restore").replace(" backup", " foreign")))
                     .contains("is a backup of cluster x");
             final String pods = addresses(MEMBERS);
             assertThat(node.refusal("stowage/restore.sh stowage backup </dev/null"))
@@ -233,7 +229,7 @@ class KubernetesIT {
                     .contains("is damaged");
             assertThat(addresses(MEMBERS)).isEqualTo(pods);
 
-            node.run("exec <<<stowage\n" + BACKUP.commands("Restore"));
+            node.run("exec <<<stowage\n" + OPERATING.commands("Restore"));
 
             assertThat(node.run(stowage("pool list"))).contains("before-backup").doesNotContain("after-backup");
             assertThat(node.run("kubectl exec stowage-1 -- sh -c 'ls /var/lib/stowage/before-*'"))
@@ -252,7 +248,7 @@ class KubernetesIT {
             node.run("kubectl delete $(printf '%s\\n' {pvc/data-,pod/}stowage-{0,1,2} | grep -v " + survivor + ')');
             node.await("kubectl logs -l app.kubernetes.io/component=member", "run 'stowage cluster restore'");
             final String restore =
-                    "exec <<<stowage\n" + BACKUP.commands("Restore").replace(" backup", " pod/" + survivor);
+                    "exec <<<stowage\n" + OPERATING.commands("Restore").replace(" backup", " pod/" + survivor);
             // The connection is lost when two members have their new state.
             assertThat(node.refusal("""
                     kubectl() { [[ $* != 'exec stowage-2 '*'mv -T'* ]] && command kubectl "$@"; }
@@ -271,7 +267,7 @@ class KubernetesIT {
             assertThat(node.refusal("kubectl exec stowage-0 -- stowage ready --wait 20"))
                     .contains("has served before");
 
-            node.run(BACKUP.commands("Start afresh"));
+            node.run(OPERATING.commands("Start afresh"));
 
             node.awaitMembers(3);
             assertThat(node.run(stowage("pool list"))).doesNotContain("before-backup");
@@ -284,7 +280,7 @@ class KubernetesIT {
                     for disk in a 'b c'; do mount --mkdir -t tmpfs -o size=4g,uid=5707 none "/var/lib/disks/$disk"; done
                     install -d -o 5707 /var/lib/disks/failed
                     """);
-            node.run(INSTALLATION
+            node.run(OPERATING
                     .commands("Start the agents")
                     .replace(" topology.stowage.io/rack=rack-7", "")
                     .replace("--wait", "--set agents.disks=/var/lib/disks,agents.settings.trial.enabled=true"));
@@ -304,20 +300,20 @@ class KubernetesIT {
         /** This also covers lost Secrets, and those of {@code stowage init}. */
         private void resize() throws IOException {
             backUp("last", "last");
-            node.run("rm -rf backup\n" + BACKUP.commands("Copy the backup"));
+            node.run("rm -rf backup\n" + OPERATING.commands("Copy the backup"));
             node.run("helm get values stowage -o yaml >values.yaml; kubectl delete" + SECRETS);
             assertThat(node.refusal(UPGRADE)).contains("stowage-member is missing");
             node.run(UNINSTALL);
             assertThat(node.refusal(INSTALL)).contains("the volume data-stowage-0 belongs to a cluster");
 
             final String cluster = node.run("sed -n 's/^ *cluster-id = //p' backup/backup.conf");
-            node.run(CREDENTIALS
+            node.run(OPERATING
                     .commands("Supply your own")
                     .replace("0 1 2", "0 1 2 3 4")
                     .replace("init", "init --cluster " + cluster));
             node.run("kubectl create configmap stowage-restoring --from-literal restoring=true");
             node.run(INSTALL + " -f values.yaml --set members=5,existingSecrets=true");
-            node.run(BACKUP.commands("Restore"));
+            node.run(OPERATING.commands("Restore"));
 
             node.awaitMembers(5);
             assertThat(node.run(stowage("pool list"))).contains("before-backup");
@@ -331,7 +327,7 @@ class KubernetesIT {
                     + ":5709 </dev/null 2>/dev/null | openssl x509 -noout -enddate";
             final String before = node.run(expiry);
 
-            node.run(CREDENTIALS.commands("Renew the certificates"));
+            node.run(OPERATING.commands("Renew the certificates"));
 
             final String renewed = node.run("openssl x509 -in files/member-0/tls.crt -noout -enddate");
             assertThat(renewed).isNotEqualTo(before);

@@ -5,10 +5,7 @@ import java.io.IOException;
 
 /** The manual's pages about the Helm chart, with their commands adapted to a {@link KubernetesNode}. */
 enum KubernetesManual {
-    INSTALLATION("operating/kubernetes.md"),
-    MAINTENANCE("operating/kubernetes-maintenance.md"),
-    BACKUP("operating/kubernetes-backup.md"),
-    CREDENTIALS("operating/kubernetes-credentials.md"),
+    OPERATING("operating/kubernetes.md"),
     REFERENCE("reference/chart.md");
 
     private final String page;

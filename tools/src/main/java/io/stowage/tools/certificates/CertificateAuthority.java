@@ -107,7 +107,7 @@ public final class CertificateAuthority {
         }
         if (PemFiles.expiry(chain.getFirst()).isBefore(Instant.now())) {
             throw new ToolException("the CA certificate in " + certificate + " expired at "
-                    + PemFiles.expiry(chain.getFirst()) + "; rotate the CA as docs/operating/tls.md describes");
+                    + PemFiles.expiry(chain.getFirst()) + "; rotate the CA as docs/operating/security.md describes");
         }
         final CertificateAuthority authority = new CertificateAuthority(chain, read);
         authority.constraints.requireUsable();

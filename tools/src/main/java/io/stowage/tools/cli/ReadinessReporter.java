@@ -11,8 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports to systemd that a service has started, and what it is waiting for. Startup ends when the service is ready or
- * after a time limit, so that a long replay or an absent majority neither blocks nor fails {@code systemctl start}
- * (decision 0050). Does nothing without {@code NOTIFY_SOCKET}. Thread-safe.
+ * after a time limit, so that a long replay or an absent majority neither blocks nor fails {@code systemctl start}. Does nothing without {@code NOTIFY_SOCKET}. Thread-safe.
  */
 public final class ReadinessReporter implements AutoCloseable {
     /** The longest wait for the first {@link #report}, while the data directory is loaded. */

@@ -145,7 +145,7 @@ public final class Pem {
             return SmallFiles.readCredentials(file);
         } catch (final NoSuchFileException missing) {
             throw new StowageException(
-                    "there is no file " + file + "; docs/operating/tls.md explains how to create certificates");
+                    "there is no file " + file + "; docs/operating/security.md explains how to create certificates");
         } catch (final AccessDeniedException forbidden) {
             throw new StowageException(file + " is not readable by this user");
         } catch (final IOException unreadable) {

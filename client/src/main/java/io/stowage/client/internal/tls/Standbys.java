@@ -13,7 +13,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's standby connections to the followers, on which the next leader announces itself (decision 0069). The chunks
+ * A client's standby connections to the followers, on which the next leader announces itself. The chunks
  * of a node share one instance, so all learn of a leader that any of them finds.
  *
  * <p>A connection can break unnoticed, and the TLS files can change. Both are therefore checked when a failover begins.

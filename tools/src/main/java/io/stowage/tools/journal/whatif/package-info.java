@@ -1,6 +1,6 @@
 /**
  * {@code stowage journal what-if}: replays a journal into two engines, one as recorded and one with some settings or
- * limits changed, and compares them. It is read-only and needs no server. Decision 0008 gives the reasons for the
+ * limits changed, and compares them. It is read-only and needs no server. docs/internals/journal.md gives the reasons for the
  * design.
  *
  * <h2>How the two runs are compared</h2>

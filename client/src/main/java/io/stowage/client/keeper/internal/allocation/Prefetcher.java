@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link Stock}s of prefetched placements (chunks and space reserved for future extents) filled and valid,
- * and records their space in the ledger. Without a session it only hands out placements. See design decisions 0031 and
- * 0040.
+ * and records their space in the ledger. Without a session it only hands out placements. See docs/internals/space.md.
  */
 @SuppressWarnings("doclint:missing")
 public final class Prefetcher {
