@@ -148,7 +148,9 @@ final class NextSchema {
 
     private static List<Path> javaFiles(final Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().endsWith(".java")).toList();
+            // The modules are compiled together, on the class path.
+            return files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("module-info.java"))
+                    .toList();
         }
     }
 

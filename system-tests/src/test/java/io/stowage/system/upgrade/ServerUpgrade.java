@@ -74,6 +74,7 @@ public final class ServerUpgrade {
         if (round > kills - kills / FINAL_PHASE_DIVISOR) {
             return versions.current();
         }
-        return round % 2 == 0 ? versions.held() : versions.released();
+        // The release creates the directory, as before a real upgrade.
+        return round > 0 && round % 2 == 0 ? versions.held() : versions.released();
     }
 }
