@@ -103,6 +103,7 @@ class BlockStoreSoakIT {
         faults = new BlockStoreFaults(store, this::killMember, this::killManager, List.of(sparedDaemon), seed);
         tasks = new RoutineTasks(fleet, store, postgres, scratch);
         turnover = new FileTurnover(fleet.directory(SPARED_MEMBER));
+        damaged = new DamagedVolume(store, random.nextLong());
     }
 
     @AfterEach
@@ -120,7 +121,6 @@ class BlockStoreSoakIT {
     @Test
     @Timeout(value = 30, unit = TimeUnit.DAYS)
     void shouldLoseNothingAndLeakNothing() throws Throwable {
-        damaged = new DamagedVolume(store, random.nextLong());
         startWriters();
         final WatchedProcess member = watchMember("member " + SPARED_MEMBER, SPARED_MEMBER);
         final WatchedProcess daemon = new WatchedProcess("daemon", sparedDaemon.process(), this::daemonFiles);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 
 /** A volume of one extent that is written once, and whose blocks are then damaged again and again. */
@@ -36,7 +37,7 @@ final class DamagedVolume {
 
     /** Damages another block in each replica, and reads the volume until all are repaired. */
     void damageAndAwaitRepair() throws IOException {
-        final List<File> files = store.replicas().get(extent);
+        final List<File> files = files();
         final long firstBlock = random.nextInt(BYTES / BLOCK_BYTES - files.size());
         for (int replica = 0; replica < files.size(); replica++) {
             new SegmentFile(files.get(replica))
@@ -47,6 +48,10 @@ final class DamagedVolume {
             requireCorrectRead();
             return difference();
         });
+    }
+
+    private List<File> files() {
+        return Objects.requireNonNull(store.replicas().get(extent));
     }
 
     private void requireCorrectRead() {
@@ -61,7 +66,7 @@ final class DamagedVolume {
 
     private String difference() {
         try {
-            SegmentFile.requireAgreement(store.replicas().get(extent), SegmentFile.Code.REPLICAS);
+            SegmentFile.requireAgreement(files(), SegmentFile.Code.REPLICAS);
             return "";
         } catch (final AssertionError | IOException different) {
             return different.toString();
